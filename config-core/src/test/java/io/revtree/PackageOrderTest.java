@@ -61,6 +61,7 @@ class PackageOrderTest {
             "io.revtree.internal.history.index",
             "io.revtree.internal.history.log",
             "io.revtree.internal.history.watch",
+            "io.revtree.internal.workflow.records",
             "io.revtree.internal.workflow.lease",
             "io.revtree.internal.workflow.ledger",
             "io.revtree.internal.workflow.apply",

@@ -13,6 +13,7 @@ import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.workflow.apply.FolderRecords.Anchored;
 import io.revtree.internal.workflow.apply.FolderRecords.Export;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -71,9 +72,7 @@ final class Base {
             }
             for (Receipt receipt : waiting) {
                 CommitObject target = receipt.getSequence() == commit.rollsBack()
-                        ? repository
-                                .commits()
-                                .find(BlobId.of(receipt.getCommit().toByteArray()))
+                        ? repository.commits().find(RecordIds.id(receipt.getCommit()))
                         : null;
                 if (target != null && repository.commits().isFirstParentAncestor(target, commit)) {
                     found.add(0, new FolderRollback(repository, target, commit));
@@ -133,7 +132,7 @@ final class Base {
     boolean hasCommitAfter(CommitObject ancestor) {
         Commits commits = repository.commits();
         List<BlobId> made = records.getReceiptsList().stream()
-                .map(receipt -> BlobId.of(receipt.getCommit().toByteArray()))
+                .map(receipt -> RecordIds.id(receipt.getCommit()))
                 .toList();
         return commits.findById(made).values().stream()
                 .anyMatch(commit -> commits.descendsFrom(head, commit) && !commits.descendsFrom(ancestor, commit));
@@ -166,10 +165,10 @@ final class Base {
                 .map(each -> each.application().getReceipt());
         Set<ByteString> rolledBack = rolledBack();
         return Stream.concat(records.getReceiptsList().stream(), open)
-                .filter(receipt -> receipt.getChangeId().equals(FolderRecords.bytes(change.blob())))
+                .filter(receipt -> receipt.getChangeId().equals(RecordIds.bytes(change.blob())))
                 .filter(receipt -> receipt.getSequence() > after && receipt.getSequence() <= head.sequence())
                 .filter(receipt -> !receipt.getIsTakenBack() && !rolledBack.contains(receipt.getCommit()))
-                .map(receipt -> BlobId.of(receipt.getCommit().toByteArray()))
+                .map(receipt -> RecordIds.id(receipt.getCommit()))
                 .filter(this::isInHistory)
                 .map(CommitId::new)
                 .findFirst()
@@ -190,7 +189,7 @@ final class Base {
 
     private Set<ByteString> rolledBack() {
         return rollbacks.stream()
-                .map(each -> FolderRecords.bytes(each.target().id()))
+                .map(each -> RecordIds.bytes(each.target().id()))
                 .collect(Collectors.toSet());
     }
 
@@ -201,7 +200,7 @@ final class Base {
 
     /** Returns the fields that the next application inherits, if its files name an export, or none. */
     Application.Builder successor(@Nullable CommitId export) {
-        ByteString exported = export == null ? ByteString.EMPTY : FolderRecords.bytes(export.blob());
+        ByteString exported = export == null ? ByteString.EMPTY : RecordIds.bytes(export.blob());
         Application last = Objects.requireNonNullElse(application(), Application.getDefaultInstance());
         List<ByteString> earlier = Stream.concat(last.getEarlierExportsList().stream(), Stream.of(last.getExported()))
                 .filter(id -> !id.isEmpty() && !id.equals(exported))
@@ -222,7 +221,7 @@ final class Base {
      */
     boolean replace(Content content, Application.Builder application) {
         Contents.with(application, content).setBranch(branch);
-        boolean isAtHead = content.getAnchor().equals(FolderRecords.bytes(head.id()));
+        boolean isAtHead = content.getAnchor().equals(RecordIds.bytes(head.id()));
         if (isAtHead) {
             // Other branches can have the same commit, but they did not get these files.
             repository.branches().forEach((name, other) -> {

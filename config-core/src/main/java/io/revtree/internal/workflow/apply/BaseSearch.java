@@ -16,7 +16,7 @@ import io.revtree.internal.commit.graph.MergeBases;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.workflow.apply.FolderRecords.Export;
-import io.revtree.store.BlobId;
+import io.revtree.internal.workflow.records.RecordIds;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,7 @@ final class BaseSearch {
         CommitId commit() {
             return origin == FolderReport.Base.NONE
                     ? null
-                    : new CommitId(BlobId.of(candidates.get(0).getAnchor().toByteArray()));
+                    : new CommitId(RecordIds.id(candidates.get(0).getAnchor()));
         }
     }
 
@@ -86,7 +86,7 @@ final class BaseSearch {
         if (exported == null) {
             return byApplication(applied);
         }
-        ByteString id = FolderRecords.bytes(exported.blob());
+        ByteString id = RecordIds.bytes(exported.blob());
         if (applied != null && applied.getExported().equals(id) && overlaps(applied)) {
             return byApplication(applied);
         }

@@ -14,7 +14,7 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.store.BlobId;
+import io.revtree.internal.workflow.records.RecordIds;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ final class Contents {
     /** Returns the content of files that equal a commit. */
     static Content of(CommitObject commit, List<Pattern> patterns) {
         return Content.newBuilder()
-                .setAnchor(FolderRecords.bytes(commit.id()))
+                .setAnchor(RecordIds.bytes(commit.id()))
                 .addAllPatterns(patterns)
                 .build();
     }
@@ -82,8 +82,7 @@ final class Contents {
     }
 
     private Tree anchorOf(Content content) {
-        CommitObject anchor =
-                repository.commits().find(BlobId.of(content.getAnchor().toByteArray()));
+        CommitObject anchor = repository.commits().find(RecordIds.id(content.getAnchor()));
         if (anchor == null) {
             throw new PrunedRevisionException("the base of the folder was pruned just now; try again");
         }

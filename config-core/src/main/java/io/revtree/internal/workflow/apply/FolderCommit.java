@@ -38,6 +38,7 @@ import io.revtree.internal.commit.write.BranchWriter;
 import io.revtree.internal.commit.write.ConflictDecider;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.Retries;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -254,9 +255,9 @@ public final class FolderCommit implements PreparedApply {
                 CommitObject commit = draft.next().commit();
                 Application.Builder next = base.successor(folder.exported())
                         .setReceipt(Receipt.newBuilder()
-                                .setCommit(FolderRecords.bytes(commit.id()))
+                                .setCommit(RecordIds.bytes(commit.id()))
                                 .setSequence(commit.sequence())
-                                .setChangeId(FolderRecords.bytes(
+                                .setChangeId(RecordIds.bytes(
                                         writer.branch().changeId(draft, info).blob()))
                                 .setHasDeadline(info.deadline() != null));
                 FolderMerge made = Objects.requireNonNull(merge);

@@ -18,8 +18,10 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.records.Announcement;
+import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.records.SideTags;
 import io.revtree.store.BlobId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -36,17 +38,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The side branch and the tags of one folder. Thread-safe.
  *
- * <p>An application is recorded in three steps, and its process may die after each:
- *
- * <ol>
- *   <li>The record is written, with the id of its commit. Then a tag holds the head on which the commit goes out, and all later
- *       commits of the branch.
- *   <li>The commit is sent. A record holds for exactly the heads that descend from its commit, so the base and the change appear
- *       together.
- *   <li>Any writer {@linkplain #settle settles} the record: it tags the commit, or drops the record if the commit cannot land any more.
- * </ol>
- *
- * A record is always written before its tags. So a tag that was listed before the records were read, and has no record, is garbage.
+ * <p>An application is recorded in the steps of an {@link Announcement}, but has a verdict of its own: its record holds for exactly the
+ * heads that descend from its commit, on any branch. So the base and the change appear together. Any writer {@linkplain #settle settles}
+ * the record: it tags the commit, or drops the record if the commit cannot land any more.
  */
 final class FolderRecords {
 
@@ -74,9 +68,7 @@ final class FolderRecords {
     private final Repository repository;
     private final String name;
     private final SideBranch<Records> side;
-
-    /** The beginning of the names of the tags. */
-    private final String tags;
+    private final SideTags tags;
 
     FolderRecords(Repository repository, String name) {
         this.repository = repository;
@@ -87,7 +79,7 @@ final class FolderRecords {
                 Records.getDefaultInstance(),
                 tree -> (Records) tree.read(ConfigPath.ROOT, -1),
                 (records, tree) -> tree.put(ConfigPath.ROOT, records, false));
-        this.tags = SideRefs.FOLDER + name + "/";
+        this.tags = new SideTags(repository, SideRefs.FOLDER + name + "/");
     }
 
     /** Returns the names of the folders that have refs of one kind. */
@@ -113,10 +105,6 @@ final class FolderRecords {
     /** Returns the transactions of the commits that can be rolled back, or whose rollback the folders may not have followed yet. */
     Set<String> transactionsWithDeadlines() {
         return namesAfter(repository, TagRef.PREFIX + SideRefs.DEADLINE_TAGS, "[.]");
-    }
-
-    static ByteString bytes(BlobId id) {
-        return ByteString.copyFrom(id.toBytes());
     }
 
     /** Reads the newest records. */
@@ -148,7 +136,7 @@ final class FolderRecords {
     }
 
     private static BlobId anchorId(Application application) {
-        return BlobId.of(application.getAnchor().toByteArray());
+        return RecordIds.id(application.getAnchor());
     }
 
     /** Returns the first of some applications that holds for the head of a branch; null if none does. */
@@ -164,7 +152,7 @@ final class FolderRecords {
     }
 
     /**
-     * Writes a record, as step 1 of the class comment.
+     * Writes a record, as step 1 of {@link Announcement}.
      *
      * @param sentOn the head on which its commit goes out; null if its anchor has landed already
      * @param rolledBack the commits whose receipts are marked in the same transaction
@@ -177,7 +165,7 @@ final class FolderRecords {
             Set<ByteString> rolledBack,
             Predicate<Records> isCurrent) {
         String id = HexFormat.of().formatHex(SystemCalls.random(2).array());
-        application.setId(id).setSentOn(sentOn == null ? ByteString.EMPTY : bytes(sentOn.id()));
+        application.setId(id).setSentOn(sentOn == null ? ByteString.EMPTY : RecordIds.bytes(sentOn.id()));
         Records written = side.commit(records -> {
             if (has(records, id) || !isCurrent.test(records)) {
                 return records;
@@ -194,10 +182,7 @@ final class FolderRecords {
             return false;
         }
         if (sentOn != null) {
-            repository
-                    .refs()
-                    .holdSince(
-                            tags + id, sentOn, BlobId.of(application.getAnchor().toByteArray()));
+            tags.holdSince(id, sentOn, application.getAnchor());
         }
         return true;
     }
@@ -205,7 +190,7 @@ final class FolderRecords {
     /** Notes that a commit of the folder was rolled back. */
     void markRolledBack(BlobId commit) {
         Records unused = side.commitIfExists(
-                records -> marked(records, Set.of(bytes(commit))).build());
+                records -> marked(records, Set.of(RecordIds.bytes(commit))).build());
     }
 
     private static Records.Builder marked(Records records, Set<ByteString> rolledBack) {
@@ -228,7 +213,7 @@ final class FolderRecords {
     /** Decides the open records, and drops the records and tags that no branch needs. It writes nothing if there are none. */
     void settle() {
         // The order of these reads matters: tags, records, heads, deadlines.
-        Set<String> listed = listTags();
+        Set<String> listed = tags.list();
         Records records = read();
         List<Map.Entry<String, CommitObject>> heads = heads();
         Set<String> waiting = transactionsWithDeadlines();
@@ -272,15 +257,15 @@ final class FolderRecords {
                 () -> !dropped.isEmpty() || !decided.isEmpty() || dropsExport));
         held.stream()
                 .filter(each -> !each.application.getIsSettled())
-                .forEach(each -> listed.add(tags + each.application.getId()));
-        listed.remove(tags + EXPORT);
+                .forEach(each -> listed.add(each.application.getId()));
+        listed.remove(EXPORT);
         for (Application each : settled.getApplicationsList()) {
-            listed.remove(tags + each.getId());
+            listed.remove(each.getId());
             if (!each.getIsSettled()) {
-                listed.remove(tags + each.getId() + SideRefs.SINCE);
+                listed.remove(each.getId() + SideRefs.SINCE);
             }
         }
-        listed.forEach(tag -> deleteTag(tag, null));
+        listed.forEach(tag -> tags.release(tag, null));
     }
 
     /** Returns the heads of the branches, also of the deleted ones that can be brought back. */
@@ -300,13 +285,13 @@ final class FolderRecords {
             return false;
         }
         try {
-            repository.refs().hold(tags + open.application.getId(), open.anchor);
+            tags.hold(open.application.getId(), open.anchor);
         } catch (PrunedRevisionException e) {
             return false;
         }
         Export export = export(records);
         if (export != null && export.id.equals(open.application.getExported())) {
-            deleteTag(tags + EXPORT, export.anchor.id());
+            tags.release(EXPORT, export.anchor.id());
         }
         return true;
     }
@@ -314,7 +299,7 @@ final class FolderRecords {
     private static boolean canStillLand(Application application, List<Map.Entry<String, CommitObject>> heads) {
         return heads.stream()
                 .anyMatch(head -> head.getKey().equals(application.getBranch())
-                        && bytes(head.getValue().id()).equals(application.getSentOn()));
+                        && RecordIds.bytes(head.getValue().id()).equals(application.getSentOn()));
     }
 
     private static Records.Builder settled(
@@ -347,7 +332,7 @@ final class FolderRecords {
     /** Returns the export that is kept; null if there is none. */
     @Nullable
     Export export(Records records) {
-        String ref = TagRef.PREFIX + tags + EXPORT;
+        String ref = tags.ref(EXPORT);
         byte[] value = repository.store().readRef(ref);
         BlobId id = value == null ? null : TagRef.parse(ref, value).commit();
         CommitObject anchor = id == null ? null : repository.commits().find(id);
@@ -355,9 +340,13 @@ final class FolderRecords {
             return null;
         }
         return !records.getMovedFrom().isEmpty()
-                        && records.getMovedExport().getAnchor().equals(bytes(anchor.id()))
+                        && records.getMovedExport().getAnchor().equals(RecordIds.bytes(anchor.id()))
                 ? new Export(records.getMovedFrom(), anchor, records.getMovedExport(), true)
-                : new Export(bytes(anchor.id()), anchor, Contents.of(anchor, records.getExportPatternsList()), false);
+                : new Export(
+                        RecordIds.bytes(anchor.id()),
+                        anchor,
+                        Contents.of(anchor, records.getExportPatternsList()),
+                        false);
     }
 
     void keepExport(CommitObject commit, Coverage coverage) {
@@ -366,7 +355,7 @@ final class FolderRecords {
                 .addAllExportPatterns(coverage.encoded())
                 .clearMovedFrom()
                 .build());
-        repository.refs().hold(tags + EXPORT, commit);
+        tags.hold(EXPORT, commit);
     }
 
     /** Keeps an export as a content with a later anchor, and releases its present one. */
@@ -377,12 +366,12 @@ final class FolderRecords {
                         .setMovedExport(content)
                         .build(),
                 () -> true);
-        repository.refs().hold(tags + EXPORT, anchor);
+        tags.hold(EXPORT, anchor);
     }
 
     /** Deletes the bases and their tags; returns false if there were none. The receipts stay, since they show that an export is outdated. */
     boolean forget() {
-        Set<String> listed = listTags();
+        Set<String> listed = tags.list();
         Records records;
         try {
             records = read();
@@ -393,17 +382,7 @@ final class FolderRecords {
         boolean existed = rest.getReceiptsCount() == 0
                 ? side.delete()
                 : side.commitIfExists(old -> rest.build(), () -> true) != null && records.getApplicationsCount() > 0;
-        listed.forEach(tag -> deleteTag(tag, null));
+        listed.forEach(tag -> tags.release(tag, null));
         return existed || !listed.isEmpty();
-    }
-
-    private Set<String> listTags() {
-        return repository.store().listRefs(TagRef.PREFIX + tags).keySet().stream()
-                .map(ref -> ref.substring(TagRef.PREFIX.length()))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private void deleteTag(String tag, @Nullable BlobId expected) {
-        boolean unused = repository.refs().delete(TagRef.PREFIX + tag, expected, Duration.ZERO);
     }
 }

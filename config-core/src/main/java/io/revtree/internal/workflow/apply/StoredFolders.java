@@ -22,6 +22,7 @@ import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.workflow.apply.FolderRecords.Export;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +127,7 @@ public final class StoredFolders implements Folders {
      * @param by the commit that rolled it back. The parents of both must still be kept
      */
     public void rolledBack(String branch, CommitObject target, CommitObject by) {
-        ByteString id = FolderRecords.bytes(target.id());
+        ByteString id = RecordIds.bytes(target.id());
         FolderRollback rollback = new FolderRollback(repository, target, by);
         for (String name : FolderRecords.names(repository, HeadRef.PREFIX)) {
             FolderRecords records = new FolderRecords(repository, name);

@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.deadline;
 
-import com.google.protobuf.ByteString;
 import io.revtree.LimitExceededException;
 import io.revtree.deadline.DeadlineProtos.Entries;
 import io.revtree.deadline.DeadlineProtos.Entry;
@@ -9,10 +8,11 @@ import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
-import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.records.Announcement;
+import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.records.SideTags;
 import io.revtree.store.BlobId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -25,14 +25,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The side branch with the records of deadlines, and the tags that hold their commits. A record is written before its tags, and these
- * before its commit goes out. See docs/format.md. Thread-safe.
- */
+/** The side branch with the records of deadlines, and the tags that hold their commits. See docs/format.md. Thread-safe. */
 final class DeadlineRecords {
     private static final int OPEN_MAX = 1_000;
     private static final int ENDED_MAX = 100;
-    private static final String TAGS = TagRef.PREFIX + SideRefs.DEADLINE_TAGS;
 
     /** The records, and a value of the ref that is not newer than they are. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -40,10 +36,12 @@ final class DeadlineRecords {
 
     private final Repository repository;
     private final SideBranch<SideTable<Entry>> side;
+    private final SideTags tags;
     private volatile @Nullable Known known;
 
     DeadlineRecords(Repository repository) {
         this.repository = repository;
+        this.tags = new SideTags(repository, SideRefs.DEADLINE_TAGS);
         this.side = new SideBranch<>(
                 repository,
                 SideRefs.DEADLINES,
@@ -52,12 +50,8 @@ final class DeadlineRecords {
                 SideTable::writeTo);
     }
 
-    static ByteString bytes(BlobId id) {
-        return ByteString.copyFrom(id.toBytes());
-    }
-
-    static BlobId id(ByteString bytes) {
-        return BlobId.of(bytes.toByteArray());
+    static Announcement announced(Entry entry) {
+        return new Announcement(RecordIds.id(entry.getCommit()), entry.getSequence());
     }
 
     static boolean hasEnded(Entry entry) {
@@ -79,12 +73,12 @@ final class DeadlineRecords {
 
     /** Returns false if no commit is unconfirmed. This reads no object. */
     boolean holdsAny() {
-        return !repository.store().listRefs(TAGS).isEmpty();
+        return !tags.list().isEmpty();
     }
 
     /** Returns false if no merge is unconfirmed. This reads no object. */
     boolean holdsAMerge() {
-        return repository.store().listRefs(TAGS).keySet().stream().anyMatch(tag -> tag.endsWith("/merged"));
+        return tags.list().stream().anyMatch(tag -> tag.endsWith("/merged"));
     }
 
     /** Reads all records, by the sequences of their commits. While they are unchanged, this returns the same list for one call of the store. */
@@ -105,7 +99,8 @@ final class DeadlineRecords {
     Map<BlobId, BlobId> merges() {
         return read().stream()
                 .filter(entry -> !entry.getMerged().isEmpty())
-                .collect(Collectors.toMap(entry -> id(entry.getCommit()), entry -> id(entry.getMerged())));
+                .collect(Collectors.toMap(
+                        entry -> RecordIds.id(entry.getCommit()), entry -> RecordIds.id(entry.getMerged())));
     }
 
     /** Writes the record of a commit that is about to go out, in place of that of its previous attempt. */
@@ -182,19 +177,19 @@ final class DeadlineRecords {
 
     /** Keeps the history since the head of a record from prunes, and the commit that a merge brings. */
     void hold(Entry entry, CommitObject head, @Nullable CommitObject merged) {
-        repository.refs().holdSince(tagPrefix(entry), head, id(entry.getCommit()));
+        tags.holdSince(tagPrefix(entry), head, entry.getCommit());
         if (merged != null) {
-            repository.refs().hold(tagPrefix(entry) + "/merged", merged);
+            tags.hold(tagPrefix(entry) + "/merged", merged);
         }
     }
 
-    /** Deletes the tags that no record needs. They are listed first, so the record of each one is seen unless it is gone for good. */
+    /** Deletes the tags that no record needs. */
     void releaseTags() {
-        Set<String> tags = repository.store().listRefs(TAGS).keySet();
-        Set<String> needed = tags.isEmpty() ? Set.of() : tagPrefixes(read());
-        for (String tag : tags.stream().sorted().toList()) {
-            if (!needed.contains(tag.substring(TagRef.PREFIX.length(), tag.lastIndexOf('/')))) {
-                boolean unused = repository.refs().delete(tag, null, Duration.ZERO);
+        Set<String> listed = tags.list(); // before the records
+        Set<String> needed = listed.isEmpty() ? Set.of() : tagPrefixes(read());
+        for (String tag : listed) {
+            if (!needed.contains(tag.split("/", 2)[0])) {
+                tags.release(tag, null);
             }
         }
     }
@@ -218,7 +213,7 @@ final class DeadlineRecords {
     }
 
     private static String tagPrefix(Entry entry) {
-        return SideRefs.DEADLINE_TAGS + entry.getTransaction() + "." + entry.getAttempt();
+        return entry.getTransaction() + "." + entry.getAttempt();
     }
 
     private static @Nullable Entry find(SideTable<Entry> table, Entry entry) {

@@ -13,6 +13,7 @@ import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
@@ -250,7 +251,7 @@ final class DeadlineRequests implements Confirmations {
     /** Returns the commit of a record as the caller sees it; null if it is gone or damaged, or if its whole change is hidden. */
     private @Nullable Commit shown(Entry entry) {
         try {
-            CommitObject commit = repository.commits().find(DeadlineRecords.id(entry.getCommit()));
+            CommitObject commit = repository.commits().find(RecordIds.id(entry.getCommit()));
             Commit shown = commit == null ? null : visible.of(repository, commit);
             return shown == null || shown.equals(shown.withPlaceOnly()) ? null : shown;
         } catch (CorruptObjectException e) {
@@ -295,7 +296,7 @@ final class DeadlineRequests implements Confirmations {
     private DeadlineException lost(Entry entry, String wanted) {
         String happened = switch (entry.getState()) {
             case TAKEN_BACK ->
-                "it was taken back by commit " + DeadlineRecords.id(entry.getResult()) + " (" + reason(entry)
+                "it was taken back by commit " + RecordIds.id(entry.getResult()) + " (" + reason(entry)
                         + "); make the change again";
             case TAKING_BACK -> "it is being taken back (" + reason(entry) + ")";
             default -> "it stays (" + reason(entry) + ")" + (wanted.equals("taken back") ? "; revert it instead" : "");
@@ -319,7 +320,7 @@ final class DeadlineRequests implements Confirmations {
                 Duration.of(entry.getState() == State.WAITING ? countdowns.leftMicros(entry) : 0, ChronoUnit.MICROS),
                 orNull(entry.getReconciler()),
                 orNull(reason(entry)),
-                entry.getResult().isEmpty() ? null : new CommitId(DeadlineRecords.id(entry.getResult())),
+                entry.getResult().isEmpty() ? null : new CommitId(RecordIds.id(entry.getResult())),
                 problem(entry));
     }
 
@@ -344,7 +345,7 @@ final class DeadlineRequests implements Confirmations {
     }
 
     private static CommitId id(Entry entry) {
-        return new CommitId(DeadlineRecords.id(entry.getCommit()));
+        return new CommitId(RecordIds.id(entry.getCommit()));
     }
 
     private static @Nullable String orNull(String text) {

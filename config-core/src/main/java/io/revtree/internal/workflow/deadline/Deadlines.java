@@ -5,6 +5,7 @@ import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.records.Announcement;
 import io.revtree.status.Confirmations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,8 +14,7 @@ import org.slf4j.LoggerFactory;
  * The commits with deadlines of an open tree. This does not ask the store until one is made or asked for. Thread-safe.
  *
  * <ol>
- *   <li>{@link Recorder} writes a record, and tags that hold history, before each try of the commit goes out.
- *   <li>{@link Whereabouts} tells any process whether it has landed, however late that process comes.
+ *   <li>{@link Recorder} makes an {@link Announcement} of each try of the commit, and {@link Whereabouts} finds its verdict.
  *   <li>{@link Settler} decides by a transaction on the record, for a caller or for the {@link Keeper}.
  *   <li>{@link RollbackAttempt} commits the tree that {@link RollbackTree} computes. Then the record ends, and its tags are deleted.
  * </ol>

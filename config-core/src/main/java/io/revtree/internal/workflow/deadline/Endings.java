@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.deadline;
 import io.revtree.CommitId;
 import io.revtree.ConfigObserver;
 import io.revtree.deadline.DeadlineProtos.Entry;
+import io.revtree.internal.workflow.records.RecordIds;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -28,7 +29,7 @@ final class Endings {
         if (!note(ended)) {
             return;
         }
-        CommitId commit = new CommitId(DeadlineRecords.id(ended.getCommit()));
+        CommitId commit = new CommitId(RecordIds.id(ended.getCommit()));
         if (ended.getState() == Entry.State.TAKEN_BACK) {
             LOG.info("Commit {} on branch {} was taken back: {}", commit, ended.getBranch(), ended.getReason());
         }

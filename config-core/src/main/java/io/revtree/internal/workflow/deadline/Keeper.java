@@ -9,6 +9,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.internal.workflow.records.RecordIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -103,8 +104,7 @@ final class Keeper {
         round.unreadable().stream()
                 .filter(isKept)
                 .forEach(entry -> faults.add(new DeadlineException(
-                        FaultKind.DAMAGED,
-                        "commit " + DeadlineRecords.id(entry.getCommit()) + ": " + entry.getProblem())));
+                        FaultKind.DAMAGED, "commit " + RecordIds.id(entry.getCommit()) + ": " + entry.getProblem())));
         List<Entry> ended = new ArrayList<>();
         for (Entry entry : round.landed()) {
             try {
@@ -225,7 +225,7 @@ final class Keeper {
                             && (hasKeptAll || adopted.contains(entry.getTransaction())))
                     .forEach(entry -> LOG.warn(
                             "This process stops while commit {} on branch {} waits for a confirmation; only a running server or reconciler, or revtree unconfirmed, takes it back",
-                            DeadlineRecords.id(entry.getCommit()),
+                            RecordIds.id(entry.getCommit()),
                             entry.getBranch()));
         }
 

@@ -18,6 +18,7 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
 import java.util.List;
@@ -113,8 +114,8 @@ final class Recorder implements DeadlineGuard {
         Commits commits = repository.commits().with(branch.unpublished());
         return undecided(branch, commits, head.commit())
                 .filter(entry -> !entry.getMerged().isEmpty()
-                        && commits.descendsFrom(merged, commits.read(DeadlineRecords.id(entry.getMerged()))))
-                .map(entry -> commits.read(DeadlineRecords.id(entry.getCommit())))
+                        && commits.descendsFrom(merged, commits.read(RecordIds.id(entry.getMerged()))))
+                .map(entry -> commits.read(RecordIds.id(entry.getCommit())))
                 .toList();
     }
 
@@ -122,14 +123,14 @@ final class Recorder implements DeadlineGuard {
     public List<CommitObject> undecided(Branch branch, CommitObject head) {
         Commits commits = repository.commits().with(branch.unpublished());
         return undecided(branch, commits, head)
-                .map(entry -> commits.read(DeadlineRecords.id(entry.getCommit())))
+                .map(entry -> commits.read(RecordIds.id(entry.getCommit())))
                 .toList();
     }
 
     private Stream<Entry> undecided(Branch branch, Commits commits, CommitObject head) {
         return records.read().stream().filter(DeadlineRecords::isUndecided).filter(entry -> {
             try {
-                return Whereabouts.has(commits, head, entry);
+                return DeadlineRecords.announced(entry).isOn(commits, head);
             } catch (CorruptObjectException e) {
                 if (entry.getBranch().equals(branch.name())) {
                     throw e;
@@ -148,7 +149,7 @@ final class Recorder implements DeadlineGuard {
                     DeadlineRecords.isUndecided(entry) || (isRolledBack && entry.getResultSequence() > head.sequence());
             if (entry.getBranch().equals(branch)
                     && (isOpen || (isRolledBack && !rollbacks.isEmpty()))
-                    && Whereabouts.has(repository.commits(), head, entry)) {
+                    && DeadlineRecords.announced(entry).isOn(repository.commits(), head)) {
                 rollbacks.put(entry.getSequence(), isOpen ? UNDECIDED : entry.getResultSequence());
             }
         }
@@ -199,9 +200,9 @@ final class Recorder implements DeadlineGuard {
                     .setTransaction(info.transaction().toString())
                     .setAttempt(attempts.incrementAndGet())
                     .setBranch(branch.name())
-                    .setHead(DeadlineRecords.bytes(draft.base().commit().id()))
+                    .setHead(RecordIds.bytes(draft.base().commit().id()))
                     .setBirth(draft.base().birth())
-                    .setCommit(DeadlineRecords.bytes(commit.id()))
+                    .setCommit(RecordIds.bytes(commit.id()))
                     .setSequence(commit.sequence())
                     .setAuthor(commit.author())
                     .setSubject(DeadlineRecords.line(commit.message(), SUBJECT_CHARS_MAX))
@@ -209,7 +210,7 @@ final class Recorder implements DeadlineGuard {
                     .setWithin(TimeUnit.MICROSECONDS.convert(deadline.within()))
                     .setReconciler(Objects.requireNonNullElse(deadline.reconciler(), ""));
             if (second != null) {
-                next.setMerged(DeadlineRecords.bytes(second.id()));
+                next.setMerged(RecordIds.bytes(second.id()));
             }
             Entry written = next.build();
 

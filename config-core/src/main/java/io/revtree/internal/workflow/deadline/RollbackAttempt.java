@@ -15,6 +15,7 @@ import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.records.RecordIds;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ final class RollbackAttempt implements CommitAttempt {
                 && repository
                         .commits()
                         .with(branch.unpublished())
-                        .descendsFrom(head.commit(), repository.commits().read(DeadlineRecords.id(entry.getMerged())));
+                        .descendsFrom(head.commit(), repository.commits().read(RecordIds.id(entry.getMerged())));
         if (done != null || isMerged) {
             return new BranchUpdate.Change(head.tree());
         }

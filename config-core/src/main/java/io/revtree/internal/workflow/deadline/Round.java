@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.deadline;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.records.Announcement.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One look at all records, sorted by the place of their commits. Each list has the oldest commit first, so that commits which are rolled
+ * One look at all records, sorted by the verdicts on their commits. Each list has the oldest commit first, so that commits which are rolled
  * back together do not return to each other's values on the way.
  *
  * @param beganNanos a moment before the records were read
@@ -27,9 +28,9 @@ record Round(long beganNanos, List<Entry> all, List<Entry> landed, List<Entry> l
         Whereabouts whereabouts = new Whereabouts(repository);
         for (Entry entry : round.open()) {
             try {
-                Whereabouts.Location place = whereabouts.of(entry);
-                if (place != Whereabouts.Location.ABSENT) {
-                    (place == Whereabouts.Location.LANDED ? round.landed : round.lapsed).add(entry);
+                Verdict verdict = whereabouts.of(entry);
+                if (verdict != Verdict.UNDECIDED) {
+                    (verdict == Verdict.LANDED ? round.landed : round.lapsed).add(entry);
                 }
             } catch (RuntimeException e) {
                 if (Settler.isPassing(e)) {

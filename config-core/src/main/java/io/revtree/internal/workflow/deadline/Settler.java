@@ -18,6 +18,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.Progress;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.Deadline;
 import io.revtree.store.StoreException;
 import java.time.Duration;
@@ -198,14 +199,15 @@ final class Settler {
      */
     private @Nullable CommitObject addMerge(Entry entry) {
         Branch branch = branches.open(entry.getBranch());
-        CommitObject merged = repository.commits().read(DeadlineRecords.id(entry.getMerged()));
+        CommitObject merged = repository.commits().read(RecordIds.id(entry.getMerged()));
         CommitInfo info = new CommitInfo(
                 TransactionId.random(),
                 entry.getAuthor(),
-                "merge " + entry.getReason() + ": " + DeadlineRecords.id(entry.getCommit()));
+                "merge " + entry.getReason() + ": " + RecordIds.id(entry.getCommit()));
         CommitAttempt merge = head -> {
             Commits commits = repository.commits().with(branch.unpublished());
-            return commits.descendsFrom(head.commit(), merged) || !Whereabouts.has(commits, head.commit(), entry)
+            return commits.descendsFrom(head.commit(), merged)
+                            || !DeadlineRecords.announced(entry).isOn(commits, head.commit())
                     ? new BranchUpdate.Change(head.tree())
                     : new BranchUpdate.DeadlineEnd(head.tree(), merged, findings -> "");
         };
@@ -228,7 +230,7 @@ final class Settler {
                 next -> result == null
                         ? next.setState(state)
                         : next.setState(state)
-                                .setResult(DeadlineRecords.bytes(result.id()))
+                                .setResult(RecordIds.bytes(result.id()))
                                 .setResultSequence(result.sequence()));
     }
 
@@ -247,7 +249,7 @@ final class Settler {
     }
 
     private CommitObject commit(Entry entry) {
-        return repository.commits().read(DeadlineRecords.id(entry.getCommit()));
+        return repository.commits().read(RecordIds.id(entry.getCommit()));
     }
 
     private static boolean waits(Entry entry) {

@@ -2,26 +2,21 @@ package io.revtree.internal.workflow.deadline;
 
 import io.revtree.DeletedBranch;
 import io.revtree.deadline.DeadlineProtos.Entry;
-import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.records.Announcement;
+import io.revtree.internal.workflow.records.Announcement.Verdict;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One look at the branches that tells whether the commits of records have landed. The records must have been read before it. Not thread-safe. */
+/**
+ * One look at the branches, for step 3 of {@link Announcement}. A deadline outlasts the deletion of its branch for as long as that can
+ * be brought back. Not thread-safe.
+ */
 final class Whereabouts {
-    /** The place of a recorded commit. */
-    enum Location {
-        /** The branch has the commit. */
-        LANDED,
-        /** The commit can still land, or return with a deleted branch. */
-        ABSENT,
-        /** The branch has moved on without the commit, for good. */
-        LAPSED
-    }
 
     private final Repository repository;
     private final Commits commits;
@@ -32,30 +27,24 @@ final class Whereabouts {
         this.commits = repository.commits();
     }
 
-    Location of(Entry entry) {
+    Verdict of(Entry entry) {
+        Announcement announced = DeadlineRecords.announced(entry);
         HeadRef head = heads.computeIfAbsent(entry.getBranch(), this::readHead).orElse(null);
-        if (head != null
-                && head.sequence() >= entry.getSequence()
-                && has(commits, commits.read(head.commit()), entry)) {
-            return Location.LANDED;
-        }
-        if (head != null && head.birth() == entry.getBirth()) {
-            return head.sequence() < entry.getSequence() ? Location.ABSENT : Location.LAPSED;
+        if (head != null) {
+            Verdict verdict = announced.verdictAt(commits, head.sequence(), () -> commits.read(head.commit()));
+            if (verdict == Verdict.LANDED || head.birth() == entry.getBirth()) {
+                return verdict;
+            }
         }
         for (DeletedBranch deleted : repository.deletedBranches()) {
             if (deleted.name().equals(entry.getBranch())
-                    && has(commits, commits.read(deleted.commit().id().blob()), entry)) {
-                return Location.ABSENT;
+                    && announced.isOn(
+                            commits, commits.read(deleted.commit().id().blob()))) {
+                return Verdict.UNDECIDED;
             }
         }
         // A branch that was brought back meanwhile is not listed as deleted.
-        return readHead(entry.getBranch()).equals(Optional.ofNullable(head)) ? Location.LAPSED : Location.ABSENT;
-    }
-
-    /** Returns whether a head has the commit of a record along its first parents. */
-    static boolean has(Commits commits, CommitObject head, Entry entry) {
-        CommitObject commit = commits.find(DeadlineRecords.id(entry.getCommit()));
-        return commit != null && commits.isFirstParentAncestor(commit, head);
+        return readHead(entry.getBranch()).equals(Optional.ofNullable(head)) ? Verdict.LAPSED : Verdict.UNDECIDED;
     }
 
     private Optional<HeadRef> readHead(String branch) {

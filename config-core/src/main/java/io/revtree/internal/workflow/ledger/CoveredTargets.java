@@ -4,9 +4,9 @@ import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.ChangedFields;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
-import io.revtree.store.BlobId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +67,7 @@ final class CoveredTargets {
     private boolean isAppliedBefore(Repository repository, @Nullable Result last, long later) {
         CommitObject applied = last == null || !last.hasApplied()
                 ? null
-                : repository
-                        .commits()
-                        .find(BlobId.of(last.getApplied().getCommit().toByteArray(), 0));
+                : repository.commits().find(RecordIds.id(last.getApplied().getCommit()));
         return applied != null && applied.sequence() >= sequence && applied.sequence() < later;
     }
 

@@ -8,6 +8,7 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Cursor;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -82,9 +83,9 @@ final class HeadComparison {
     void run(Function<BlobId, @Nullable CommitState> known) {
         CommitObject commit = head.commit();
         Cursor next = Cursor.newBuilder()
-                .setCommit(bytes(commit.id()))
+                .setCommit(RecordIds.bytes(commit.id()))
                 .setSequence(commit.sequence())
-                .setSchema(bytes(commit.schema()))
+                .setSchema(RecordIds.bytes(commit.schema()))
                 .setBirth(head.birth())
                 .build();
         if (records.resultCount() > 0 || records.pending().findAny().isPresent()) {
@@ -165,7 +166,7 @@ final class HeadComparison {
 
     private @Nullable CommitObject find(ByteString commit) {
         try {
-            return commit.isEmpty() ? null : repository.commits().read(BlobId.of(commit.toByteArray(), 0));
+            return commit.isEmpty() ? null : repository.commits().read(RecordIds.id(commit));
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return null;
         }
@@ -205,7 +206,7 @@ final class HeadComparison {
     /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */
     private @Nullable Set<String> affected(Function<BlobId, @Nullable CommitState> known) {
         try {
-            BlobId id = BlobId.of(cursor.getCommit().toByteArray(), 0);
+            BlobId id = RecordIds.id(cursor.getCommit());
             CommitState before = known.apply(id);
             if (before == null || before.tree().context() != head.tree().context()) {
                 before = head.ancestor(repository.commits().read(id));
@@ -255,7 +256,7 @@ final class HeadComparison {
         });
         digests.forEach((path, digest) -> compare(path, isComplete ? digest : head.digest(path), null));
         if (!keepsSchema && !cursor.getSchema().isEmpty()) {
-            BlobId schema = BlobId.of(cursor.getSchema().toByteArray(), 0);
+            BlobId schema = RecordIds.id(cursor.getSchema());
             records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, schema)));
         }
     }
@@ -333,9 +334,5 @@ final class HeadComparison {
         return isRemoved == pending.getRemoved()
                 ? pending
                 : pending.setRemoved(isRemoved).setCountsAsRemoval(isRemoved);
-    }
-
-    static ByteString bytes(BlobId id) {
-        return ByteString.copyFrom(id.toBytes());
     }
 }

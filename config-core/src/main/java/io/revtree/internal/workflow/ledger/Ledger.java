@@ -16,6 +16,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.store.BlobId;
@@ -256,7 +257,7 @@ public final class Ledger {
     /** Returns whether an {@link #edit} would find and save nothing new since an agenda. It reads two refs, and never writes. */
     public boolean isSettled(Agenda agenda, boolean savesCursor) {
         BlobId head = agenda.head().commit().id();
-        boolean isSaved = agenda.records().header().getCursor().getCommit().equals(HeadComparison.bytes(head));
+        boolean isSaved = agenda.records().header().getCursor().getCommit().equals(RecordIds.bytes(head));
         if ((savesCursor && !isSaved)
                 || agenda.records().header().getIncomplete()
                 || !refresh().commit().id().equals(head)) {

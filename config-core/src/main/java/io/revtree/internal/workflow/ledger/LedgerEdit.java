@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.ledger;
 
 import com.google.protobuf.ByteString;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Applied;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.OpenCall;
@@ -116,7 +117,7 @@ public final class LedgerEdit {
                 .setCommit(
                         call.isRemoved()
                                 ? ByteString.EMPTY
-                                : HeadComparison.bytes(head.commit().id()));
+                                : RecordIds.bytes(head.commit().id()));
         records.putPending(
                 path,
                 pending.setOpen(open)
@@ -193,8 +194,7 @@ public final class LedgerEdit {
             result = digests(call)
                     .setApplied(Applied.newBuilder()
                             .setState(call.content())
-                            .setCommit(
-                                    HeadComparison.bytes(call.state().commit().id()))
+                            .setCommit(RecordIds.bytes(call.state().commit().id()))
                             .setTime(now));
         }
         boolean isSame = head.isSameFor(path, result);

@@ -12,6 +12,7 @@ import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -302,9 +303,7 @@ final class LedgerReport {
                 path,
                 state,
                 row.getRemoved(),
-                applied == null
-                        ? null
-                        : new CommitId(BlobId.of(applied.getCommit().toByteArray(), 0)),
+                applied == null ? null : new CommitId(RecordIds.id(applied.getCommit())),
                 applied == null ? null : CommitObject.instant(applied.getTime()),
                 pending == null ? null : CommitObject.instant(row.getSinceTime()),
                 row.getAttempts(),

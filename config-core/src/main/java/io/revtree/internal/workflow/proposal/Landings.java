@@ -2,11 +2,12 @@ package io.revtree.internal.workflow.proposal;
 
 import io.revtree.Commit;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.refs.CollectionEpochs;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.records.Announcement;
+import io.revtree.internal.workflow.records.Announcement.Verdict;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
 import io.revtree.store.BlobId;
@@ -18,15 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps by which a proposal lands at most once, and never after its rejection. A process may die after each. Thread-safe.
+ * The {@link Announcement}s by which a proposal lands at most once, and never after its rejection. Thread-safe.
  *
- * <ol>
- *   <li>The commit is {@linkplain #announce announced} in the entry, if that is open and the commit's parent has no earlier landing.
- *   <li>The commit is sent. Of several on one parent, the store takes one.
- *   <li>Any reader {@linkplain #settle settles} the entry: it has landed if the branch has an announced commit.
- * </ol>
- *
- * A rejection stops step 1. A commit that is past it is fenced off by a new epoch, as a collection does, or else has won.
+ * <p>A commit is announced only if the entry is open and the commit's parent has no earlier landing. After a rejection, an announced
+ * commit is fenced off by a new epoch, as a collection does, or else has won.
  */
 public record Landings(Repository repository, ProposalEntries entries) {
 
@@ -85,20 +81,17 @@ public record Landings(Repository repository, ProposalEntries entries) {
     private Entry decided(Entry entry, List<Landing> announced, @Nullable CommitObject head, boolean areFenced) {
         List<Landing> undecided = new ArrayList<>(entry.getLandingsList());
         for (Landing each : announced) {
-            boolean isPassed = head != null && head.sequence() >= each.getSequence();
-            if (head != null && isPassed && undecided.contains(each) && has(head, each)) {
+            Announcement commit = new Announcement(BlobId.parse(each.getCommit()), each.getSequence());
+            Verdict verdict = head == null || !undecided.contains(each)
+                    ? Verdict.UNDECIDED
+                    : commit.verdictAt(repository.commits(), head.sequence(), () -> head);
+            if (verdict == Verdict.LANDED) {
                 return landed(entry, each);
-            } else if (isPassed || areFenced) {
+            } else if (verdict == Verdict.LAPSED || areFenced) {
                 undecided.remove(each);
             }
         }
         return entry.toBuilder().clearLandings().addAllLandings(undecided).build();
-    }
-
-    private boolean has(CommitObject head, Landing landing) {
-        Commits commits = repository.commits();
-        CommitObject commit = commits.find(BlobId.parse(landing.getCommit()));
-        return commit != null && commits.isFirstParentAncestor(commit, head);
     }
 
     private static Entry landed(Entry entry, Landing landing) {
