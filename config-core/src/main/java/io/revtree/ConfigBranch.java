@@ -56,21 +56,21 @@ public class ConfigBranch extends TreeEditor {
     private final BranchWriter writer;
     private final RetriedTransaction transactions;
 
-    ConfigBranch(RootParts parts, Branch branch, BranchWatchers watches) {
-        this(parts, branch, watches, CommitOptions.standard());
+    ConfigBranch(RootParts parts, Branch branch) {
+        this(parts, branch, CommitOptions.standard());
         if (repository.settings().follow()) {
             watches.follow(branch);
         }
     }
 
     /** Creates another view of a branch, which does not follow other processes by itself. */
-    ConfigBranch(RootParts parts, Branch branch, BranchWatchers watches, CommitOptions options) {
+    ConfigBranch(RootParts parts, Branch branch, CommitOptions options) {
         super(options.isStrict());
         this.parts = parts;
         this.repository = parts.repository();
         this.index = parts.index();
         this.branch = branch;
-        this.watches = watches;
+        this.watches = parts.watches();
         this.options = options;
         TreeSettings settings = repository.settings();
         this.writer = new BranchWriter(
@@ -91,7 +91,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public ConfigBranch with(CommitOptions more) {
         checkOpen();
-        return new ConfigBranch(parts, branch, watches, more.or(options));
+        return new ConfigBranch(parts, branch, more.or(options));
     }
 
     /**
@@ -371,7 +371,7 @@ public class ConfigBranch extends TreeEditor {
      */
     public PreparedCommit prepareUpgradeSchema(String message) {
         checkOpen();
-        return writer.schemaUpgrade(message, () -> parts.followSchema(name()));
+        return writer.schemaUpgrade(message, () -> parts.schemaChanged(name()));
     }
 
     /**

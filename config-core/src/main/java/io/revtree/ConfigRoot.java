@@ -22,6 +22,7 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import io.revtree.internal.upkeep.gc.Housekeeping;
 import io.revtree.internal.upkeep.verify.Verifier;
+import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.proposal.ProposalRecords;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
@@ -52,15 +53,13 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
     private final HistoryIndex index;
     private final RootParts parts;
-    private final ProposalRecords proposals;
 
     private ConfigRoot(RootParts parts) {
-        super(parts, parts.branches().openFirst(), new BranchWatchers(parts.repository()));
+        super(parts, parts.branches().openFirst());
         this.parts = parts;
         this.index = parts.index();
         Repository repository = parts.repository();
         BranchWatchers watches = watches();
-        this.proposals = new ProposalRecords(repository, new RootBranches(parts, watches)::delete);
         repository.settings().observer().opened(() -> statistics(repository, watches));
     }
 
@@ -683,11 +682,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws ContentionException if others prune, or set refs on old commits, during every attempt
      */
     public Pruned prune(Retention retention, Consumer<PruneProgress> progress) {
-        parts.folders().beforePrune();
-        proposals.beforePrune();
         Housekeeping housekeeping = housekeeping();
-        parts.deadlines().releaseHistory();
-        parts.ledgers().followAll();
+        parts.workflows().forEach(Workflow::beforePrune);
         return housekeeping.prune(retention, progress);
     }
 
@@ -803,7 +799,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
     @SuppressWarnings("exports") // only the service sees their package
     public ProposalRecords proposalRecords() {
         repository().checkOpen();
-        return proposals;
+        return parts.proposals();
     }
 
     /**
@@ -947,7 +943,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
 
     private RootBranches rootBranches() {
         repository().checkOpen();
-        return new RootBranches(parts, watches());
+        return new RootBranches(parts);
     }
 
     private Tags tagRefs() {

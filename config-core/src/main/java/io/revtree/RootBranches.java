@@ -16,34 +16,38 @@ final class RootBranches {
     private final Branches branches;
     private final BranchWatchers watches;
 
-    RootBranches(RootParts parts, BranchWatchers watches) {
+    RootBranches(RootParts parts) {
         this.parts = parts;
         this.repository = parts.repository();
         this.branches = parts.branches();
-        this.watches = watches;
+        this.watches = parts.watches();
     }
 
     ConfigBranch open(String name) {
-        return new ConfigBranch(parts, branches.open(name), watches);
+        return new ConfigBranch(parts, branches.open(name));
     }
 
     /** Returns the target of one merge, which the root does not follow. */
     ConfigBranch openToMergeInto(String name, CommitOptions options) {
-        return new ConfigBranch(parts, branches.openToMergeInto(name), watches, options);
+        return new ConfigBranch(parts, branches.openToMergeInto(name), options);
     }
 
     ConfigBranch create(String name, String revision) {
-        return new ConfigBranch(parts, branches.create(name, repository.find(revision)), watches);
+        return new ConfigBranch(parts, branches.create(name, repository.find(revision)));
     }
 
     void delete(String name, Duration grace) {
-        refuseOwn(name);
+        delete(repository, branches, watches, name, grace);
+    }
+
+    static void delete(Repository repository, Branches branches, BranchWatchers watches, String name, Duration grace) {
+        refuseOwn(repository, name);
         branches.delete(name, grace);
         watches.unfollow(name);
     }
 
     boolean compareAndDelete(String name, CommitId expected) {
-        refuseOwn(name);
+        refuseOwn(repository, name);
         boolean deleted = branches.compareAndDelete(name, expected.blob());
         if (deleted) {
             watches.unfollow(name);
@@ -51,7 +55,7 @@ final class RootBranches {
         return deleted;
     }
 
-    private void refuseOwn(String name) {
+    private static void refuseOwn(Repository repository, String name) {
         if (name.equals(repository.settings().branch())) {
             throw new InvalidNameException("'" + name + "' is the branch in use; switch to another branch first");
         }

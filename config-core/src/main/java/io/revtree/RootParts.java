@@ -1,41 +1,49 @@
 package io.revtree;
 
 import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.SpanSizes;
+import io.revtree.internal.history.watch.BranchWatchers;
 import io.revtree.internal.workflow.apply.StoredFolders;
 import io.revtree.internal.workflow.deadline.Deadlines;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.proposal.ProposalRecords;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The parts that a root shares with all its branches. Thread-safe. */
 record RootParts(
         Repository repository,
         HistoryIndex index,
         Branches branches,
+        BranchWatchers watches,
+        ProposalRecords proposals,
         Ledgers ledgers,
         StoredFolders folders,
-        Deadlines deadlines) {
+        Deadlines deadlines,
+        List<Workflow> workflows) {
     static RootParts of(Repository repository, SpanSizes spanSizes) {
         HistoryIndex index = new HistoryIndex(repository, spanSizes);
         Branches branches = new Branches(repository, index);
+        BranchWatchers watches = new BranchWatchers(repository);
+        ProposalRecords proposals = new ProposalRecords(
+                repository, (name, grace) -> RootBranches.delete(repository, branches, watches, name, grace));
         Ledger.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
         Ledgers ledgers = new Ledgers(repository, branches, views);
         StoredFolders folders = new StoredFolders(repository);
-        Deadlines deadlines = new Deadlines(repository, branches, ledgers, (branch, commit, rollback) -> {
-            ProposalRecords.rolledBack(repository, commit);
-            folders.rolledBack(branch, commit, rollback);
-            ledgers.follow(branch);
-        });
-        return new RootParts(repository, index, branches, ledgers, folders, deadlines);
+        // Deadlines come last, since their records copy the errors of reconcilers.
+        List<Workflow> workflows = new ArrayList<>(List.of(proposals, folders, ledgers));
+        Deadlines deadlines = new Deadlines(repository, branches, ledgers, List.copyOf(workflows));
+        workflows.add(deadlines);
+        return new RootParts(repository, index, branches, watches, proposals, ledgers, folders, deadlines, workflows);
     }
 
-    /** Brings the side branches to a new schema of a branch, which may seal secrets anew. */
-    void followSchema(String branch) {
-        ledgers.follow(branch);
-        deadlines.followSchema();
-        folders.followSchema(branch, branches.open(branch).head().commit());
+    void schemaChanged(String branch) {
+        CommitObject head = branches.open(branch).head().commit();
+        workflows.forEach(workflow -> workflow.schemaChanged(branch, head));
     }
 }

@@ -13,6 +13,7 @@ import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.proposal.Landings;
 import io.revtree.internal.workflow.proposal.ProposalEntries;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
+import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * The proposals of a tree, which all its processes share. Each read finishes the work of processes that died. The methods that
  * change an entry return it as it is afterwards, which is unchanged if it had ended. See docs/format.md. Thread-safe.
  */
-public final class ProposalRecords {
+public final class ProposalRecords implements Workflow {
 
     /** The beginning of the names of the branches that are made for proposals. Their numbers follow. */
     private static final String BRANCHES = "proposals/";
@@ -229,11 +230,11 @@ public final class ProposalRecords {
      * Records that a commit was rolled back, if it has landed a proposal: that is remembered for longer than its deadline. Damaged
      * records do not stop a rollback.
      */
-    public static void rolledBack(Repository repository, CommitObject commit) {
-        ProposalEntries entries = new ProposalEntries(repository);
+    @Override
+    public void rolledBack(String branch, CommitObject commit, CommitObject rollback) {
         try {
             for (Entry stored : entries.all()) {
-                Entry entry = new Landings(repository, entries).settle(stored);
+                Entry entry = landings.settle(stored);
                 if (entry != null && entry.getCommit().equals(commit.id().toString())) {
                     Entry unused = entries.change(
                             entry, old -> old.toBuilder().setReason(ROLLED_BACK).build());
@@ -250,6 +251,7 @@ public final class ProposalRecords {
     }
 
     /** Settles all landings, whose commits a prune could drop. Damaged records do not stop a prune. */
+    @Override
     public void beforePrune() {
         try {
             List<Entry> unused = list();

@@ -23,6 +23,7 @@ import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.workflow.apply.FolderRecords.Export;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The folders of an open tree, by their records in the store, and the events that all of their bases follow. Thread-safe. */
-public final class StoredFolders implements Folders {
+public final class StoredFolders implements Folders, Workflow {
 
     static final int TRIES_MAX = 20;
 
@@ -120,12 +121,8 @@ public final class StoredFolders implements Folders {
         }
     }
 
-    /**
-     * Takes the changes of a commit out of the base of the folder that made it, so that applying makes them again. It can be repeated.
-     *
-     * @param target the commit that was rolled back
-     * @param by the commit that rolled it back. The parents of both must still be kept
-     */
+    /** Takes the changes of a commit out of the base of the folder that made it, so that applying makes them again. */
+    @Override
     public void rolledBack(String branch, CommitObject target, CommitObject by) {
         ByteString id = RecordIds.bytes(target.id());
         FolderRollback rollback = new FolderRollback(repository, target, by);
@@ -152,9 +149,10 @@ public final class StoredFolders implements Folders {
 
     /**
      * Moves the bases of a branch to its head if secrets were marked or the key was changed, so that neither their records nor the
-     * commits that they keep have the old values. A failure is only logged.
+     * commits that they keep have the old values.
      */
-    public void followSchema(String branch, CommitObject head) {
+    @Override
+    public void schemaChanged(String branch, CommitObject head) {
         forEachLogging("keep their old secrets until the next prune", records -> followSchema(records, branch, head));
     }
 
@@ -166,6 +164,7 @@ public final class StoredFolders implements Folders {
      * Releases the commits that only dead processes and deleted branches have needed, and those with secrets that have been sealed
      * anew since. A failure is only logged.
      */
+    @Override
     public void beforePrune() {
         forEachLogging("may keep more commits than they need", records -> {
             Map<String, CommitObject> heads = repository.branches();

@@ -2,11 +2,14 @@ package io.revtree.internal.workflow.deadline;
 
 import io.revtree.Registration;
 import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.records.Announcement;
+import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.status.Confirmations;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *   <li>{@link RollbackAttempt} commits the tree that {@link RollbackTree} computes. Then the record ends, and its tags are deleted.
  * </ol>
  */
-public final class Deadlines {
+public final class Deadlines implements Workflow {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Deadlines");
 
     private final Repository repository;
@@ -28,13 +31,13 @@ public final class Deadlines {
     private final Settler settler;
     private final Keeper keeper;
 
-    /** Lets the commits of some branches have deadlines. */
-    public Deadlines(Repository repository, Branches branches, Ledgers ledgers, RollbackListener listener) {
+    /** Lets the commits of some branches have deadlines, and reports their rollbacks to the other workflows. */
+    public Deadlines(Repository repository, Branches branches, Ledgers ledgers, List<Workflow> others) {
         this.repository = repository;
         this.records = new DeadlineRecords(repository);
         this.countdowns = new Countdowns(repository);
         Endings endings = new Endings(repository.settings().observer());
-        this.settler = new Settler(repository, records, countdowns, branches, ledgers, listener, endings);
+        this.settler = new Settler(repository, records, countdowns, branches, ledgers, others, endings);
         this.keeper = new Keeper(repository, records, countdowns, settler, endings);
         ledgers.traceThrough(records::merges);
         branches.guardDeadlines(new Recorder(repository, records, countdowns, keeper, ledgers));
@@ -51,15 +54,16 @@ public final class Deadlines {
     }
 
     /** Releases the history that is held for commits which never landed or have ended, so that a prune can drop it. */
-    public void releaseHistory() {
+    @Override
+    public void beforePrune() {
         if (records.holdsAny()) {
             Round.read(repository, records).lapsed().forEach(records::lapse);
             records.releaseTags();
         }
     }
 
-    /** Removes recorded errors after a change of the schema, which may have made secrets of values in them. A failure is only logged. */
-    public void followSchema() {
+    @Override
+    public void schemaChanged(String branch, CommitObject head) {
         try {
             records.forgetErrors();
         } catch (RuntimeException e) {

@@ -19,10 +19,12 @@ import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.Progress;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.status.Deadline;
 import io.revtree.store.StoreException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -44,7 +46,7 @@ final class Settler {
     private final Countdowns countdowns;
     private final Branches branches;
     private final Ledgers ledgers;
-    private final RollbackListener listener;
+    private final List<Workflow> others;
     private final Endings endings;
 
     Settler(
@@ -53,14 +55,14 @@ final class Settler {
             Countdowns countdowns,
             Branches branches,
             Ledgers ledgers,
-            RollbackListener listener,
+            List<Workflow> others,
             Endings endings) {
         this.repository = repository;
         this.records = records;
         this.countdowns = countdowns;
         this.branches = branches;
         this.ledgers = ledgers;
-        this.listener = listener;
+        this.others = others;
         this.endings = endings;
     }
 
@@ -162,7 +164,7 @@ final class Settler {
                                 .setState(State.CONFIRMED)
                                 .clearResultSequence());
             }
-            listener.rolledBack(entry.getBranch(), target, result);
+            others.forEach(workflow -> workflow.rolledBack(entry.getBranch(), target, result));
             return end(entry, State.TAKEN_BACK, result);
         } catch (RuntimeException e) {
             if (isPassing(e)) {

@@ -19,6 +19,7 @@ import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.status.Arrival;
@@ -41,7 +42,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The reconcilers of an open tree, by their records in the store. Thread-safe. */
-public final class Ledgers implements Reconcilers {
+public final class Ledgers implements Reconcilers, Workflow {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.Ledgers");
 
@@ -143,19 +144,23 @@ public final class Ledgers implements Reconcilers {
         }
     }
 
-    /**
-     * Brings the records of a branch's reconcilers to its head, after a commit that they must see before it can be pruned: one with a
-     * new schema, which may seal secrets anew, or one that rolls another back. A failure is only logged.
-     */
-    public void follow(String branch) {
-        follow(branch::equals);
-    }
-
-    /** Does the same for all branches before a prune, which may drop the commits by which moves are recognised. */
-    public void followAll() {
+    /** Lets the records see the commits by which moves are recognised. */
+    @Override
+    public void beforePrune() {
         follow(branch -> true);
     }
 
+    @Override
+    public void schemaChanged(String branch, CommitObject head) {
+        follow(branch::equals);
+    }
+
+    @Override
+    public void rolledBack(String branch, CommitObject target, CommitObject rollback) {
+        follow(branch::equals);
+    }
+
+    /** Brings the records to the heads of some branches, whose commits they must see before a prune. A failure is only logged. */
     private void follow(Predicate<String> isFollowed) {
         try {
             for (String name : names()) {
