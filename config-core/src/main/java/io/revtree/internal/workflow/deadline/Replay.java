@@ -31,7 +31,7 @@ final class Replay {
     private final List<Omission> omissions;
 
     /** The moves of these commits that only the real tree has, the newest first. */
-    private final List<OmittedMoves> moves;
+    private final List<OmittedCommit> moves;
 
     /** The nodes in which the two trees differ, and the paths above them. A container without keys counts as one node. */
     private final Set<ConfigPath> places = new HashSet<>();
@@ -45,14 +45,14 @@ final class Replay {
         this(merger, real, imagined, List.of(), List.of());
     }
 
-    private Replay(SecretMerge merger, Tree real, Tree imagined, List<Omission> omissions, List<OmittedMoves> moves) {
+    private Replay(SecretMerge merger, Tree real, Tree imagined, List<Omission> omissions, List<OmittedCommit> moves) {
         this.merger = merger;
         this.omissions = omissions;
         this.moves = moves;
         this.real = real;
         this.imagined = imagined;
         // A node that has moved twice has passed a key at which the trees do not differ.
-        moves.stream().flatMap(OmittedMoves::ends).forEach(places::add);
+        moves.stream().flatMap(OmittedCommit::ends).forEach(places::add);
         TreeDiff.between(real, imagined, (NodeChange change) -> {
             ConfigPath place = change.path();
             places.add(place);
@@ -96,15 +96,15 @@ final class Replay {
         }
         List<Omission> more = new ArrayList<>(omissions);
         more.add(0, new Omission(before, after));
-        List<OmittedMoves> open = new ArrayList<>(moves);
-        open.add(0, new OmittedMoves(commit.sequence(), merger.settings().schema(), before, after));
+        List<OmittedCommit> open = new ArrayList<>(moves);
+        open.add(0, new OmittedCommit(commit.sequence(), merger.settings().schema(), before, after));
         return new Replay(merger, after, at(before), more, open);
     }
 
     /** Returns the moves that the real tree still has after the rollback of a commit. */
-    private List<OmittedMoves> outlasting(long sequence) {
-        List<OmittedMoves> left = new ArrayList<>();
-        for (OmittedMoves each : moves) {
+    private List<OmittedCommit> outlasting(long sequence) {
+        List<OmittedCommit> left = new ArrayList<>();
+        for (OmittedCommit each : moves) {
             if (each.sequence() != sequence && !each.isRolledBack()) {
                 left.add(each);
             } else if (each.areBuiltOn(left)) {
@@ -117,8 +117,8 @@ final class Replay {
     /** Returns this replay after a commit that was made. In a conflict, ours is the side of that commit. */
     Replay following(Tree before, Tree after, Function<Conflict, MergeChoice> decide) {
         Tree start = at(before);
-        List<OmittedMoves> open = new ArrayList<>(moves);
-        for (OmittedMoves needed : neededBy(before, after)) {
+        List<OmittedCommit> open = new ArrayList<>(moves);
+        for (OmittedCommit needed : neededBy(before, after)) {
             if (needed.paths().values().stream()
                     .allMatch(path ->
                             decide.apply(new Conflict(path.toString(), "", null, null, null)) == MergeChoice.OURS)) {
@@ -134,9 +134,9 @@ final class Replay {
     }
 
     /** Returns the moves that a commit builds on, and those that these build on; the oldest first. */
-    private List<OmittedMoves> neededBy(Tree before, Tree after) {
-        List<OmittedMoves> needed = new ArrayList<>();
-        for (OmittedMoves each : moves) {
+    private List<OmittedCommit> neededBy(Tree before, Tree after) {
+        List<OmittedCommit> needed = new ArrayList<>();
+        for (OmittedCommit each : moves) {
             if (each.areBuiltOn(before, after) || each.areBuiltOn(needed)) {
                 needed.add(0, each);
             }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param isRolledBack whether the replay has passed the rollback of the commit
  * @param paths the new paths by the old ones; empty for a commit without moves
  */
-record OmittedMoves(
+record OmittedCommit(
         long sequence,
         boolean isRolledBack,
         TreeSchema schema,
@@ -42,7 +42,7 @@ record OmittedMoves(
     /** A reference, wherever it stands in its node. */
     private record Reference(FieldDescriptor field, String text) {}
 
-    OmittedMoves(long sequence, TreeSchema schema, Tree before, Tree after) {
+    OmittedCommit(long sequence, TreeSchema schema, Tree before, Tree after) {
         this(sequence, false, schema, before, after, Moves.between(schema, before, after));
     }
 
@@ -53,12 +53,12 @@ record OmittedMoves(
     }
 
     /** Returns whether the commit of some later moves builds on these. */
-    boolean areBuiltOn(List<OmittedMoves> later) {
+    boolean areBuiltOn(List<OmittedCommit> later) {
         return later.stream().anyMatch(each -> areBuiltOn(each.before, each.after));
     }
 
-    OmittedMoves rolledBack() {
-        return new OmittedMoves(sequence, true, schema, before, after, paths);
+    OmittedCommit rolledBack() {
+        return new OmittedCommit(sequence, true, schema, before, after, paths);
     }
 
     /** Returns the tree that the commit would have made with nothing but its moves. */
