@@ -33,15 +33,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Move {
 
-    private final TypedTree state;
+    private final Tree planned;
     private final ValueTypes types;
 
     /** The new own fields of nodes, by their places before the move; the deepest come first. */
     private final SortedMap<LazyPath, Message> edited = new TreeMap<>(Comparator.reverseOrder());
 
-    private Move(TypedTree state) {
-        this.state = state;
-        this.types = new ValueTypes(state.tree().context().rootType(), list -> null);
+    /** Begins a move that changes nothing yet. */
+    public Move(Tree planned) {
+        this.planned = planned;
+        this.types = new ValueTypes(planned.context().rootType(), list -> null);
     }
 
     /**
@@ -64,7 +65,7 @@ public final class Move {
                     "a move changes only the key; name a child of "
                             + source.parent().pathOf(source.field()));
         }
-        Move move = new Move(state);
+        Move move = new Move(state.tree());
         String segment = target.field().key().format(Objects.requireNonNull(target.key()));
         List<String> names = source.field().key().fieldNames();
         String[] parts = segment.split(",", -1);
@@ -75,12 +76,12 @@ public final class Move {
                     ConfigPath.decode(parts[i], segment));
         }
         if (references != null) {
-            move.follow(source, references);
+            move.follow(state, source, references);
         }
         return move;
     }
 
-    private void follow(LazyPath first, References references) {
+    private void follow(TypedTree state, LazyPath first, References references) {
         Deque<LazyPath> moved = new ArrayDeque<>(List.of(first));
         while (!moved.isEmpty()) {
             LazyPath place = moved.remove();
@@ -104,7 +105,8 @@ public final class Move {
         }
     }
 
-    private void set(LazyPath place, FieldPath field, String text) {
+    /** Sets a part of a key, or a reference, to a new key. */
+    public void set(LazyPath place, FieldPath field, String text) {
         Message own = Objects.requireNonNullElseGet(
                 edited.get(place), () -> node(place).message());
         NestedValue value = NestedValue.of(types, own).at(field);
@@ -121,7 +123,7 @@ public final class Move {
     }
 
     private Node node(LazyPath place) {
-        return Objects.requireNonNull(place.in(state.tree()));
+        return Objects.requireNonNull(place.in(planned));
     }
 
     private byte[] newOwn(LazyPath place) {

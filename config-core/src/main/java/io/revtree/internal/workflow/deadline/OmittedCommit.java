@@ -1,20 +1,15 @@
 package io.revtree.internal.workflow.deadline;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.internal.check.rules.Move;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.proto.value.NestedValue;
-import io.revtree.internal.proto.value.ValueTypes;
-import io.revtree.internal.proto.wire.Canonical;
-import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.Moves;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.internal.tree.walk.NodeWalk;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,41 +19,36 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The moves of a commit that counts as not made. They stay if a later commit builds on one of them: undoing half of a move would double
+ * A commit that counts as not made. Its moves stay if a later commit builds on one of them: undoing half of a move would double
  * or lose the node, and the later change cannot go to the old key, to which its secrets are not bound. They stay together, since moved
  * nodes may refer to each other.
  *
- * @param isRolledBack whether the replay has passed the rollback of the commit
- * @param paths the new paths by the old ones; empty for a commit without moves
+ * @param isOpen false once the replay has passed the rollback of the commit, or has made its moves
+ * @param paths the new paths by the old ones, for the moves that only the real tree has
  */
 record OmittedCommit(
-        long sequence,
-        boolean isRolledBack,
-        TreeSchema schema,
-        Tree before,
-        Tree after,
-        Map<ConfigPath, ConfigPath> paths) {
+        long sequence, boolean isOpen, TreeSchema schema, Tree before, Tree after, Map<ConfigPath, ConfigPath> paths) {
 
     /** A reference, wherever it stands in its node. */
     private record Reference(FieldDescriptor field, String text) {}
 
     OmittedCommit(long sequence, TreeSchema schema, Tree before, Tree after) {
-        this(sequence, false, schema, before, after, Moves.between(schema, before, after));
+        this(sequence, true, schema, before, after, Moves.between(schema, before, after));
     }
 
     /** Returns whether a later commit changes a moved node or reuses its old key. Removing its parent does neither. */
-    boolean areBuiltOn(Tree earlier, Tree later) {
+    boolean isBuiltOn(Tree earlier, Tree later) {
         return ends().anyMatch(path ->
                 !earlier.isSameAt(path, later) && later.exists(path.above().above()));
     }
 
-    /** Returns whether the commit of some later moves builds on these. */
-    boolean areBuiltOn(List<OmittedCommit> later) {
-        return later.stream().anyMatch(each -> areBuiltOn(each.before, each.after));
+    /** Returns whether one of some later commits builds on the moves. */
+    boolean isBuiltOn(List<OmittedCommit> later) {
+        return later.stream().anyMatch(each -> isBuiltOn(each.before, each.after));
     }
 
-    OmittedCommit rolledBack() {
-        return new OmittedCommit(sequence, true, schema, before, after, paths);
+    OmittedCommit closed(boolean keepsMoves) {
+        return new OmittedCommit(sequence, false, schema, before, after, keepsMoves ? paths : Map.of());
     }
 
     /** Returns the tree that the commit would have made with nothing but its moves. */
@@ -83,41 +73,32 @@ record OmittedCommit(
                 newKeys.computeIfAbsent(key(from), first -> new HashSet<>()).add(key(to)));
         MarkedFields references = new MarkedFields(
                 before.context().rootType(), schema.references().keySet());
-        List<NodePair> changes = new ArrayList<>();
-        new NodeWalk(before.context().rootType(), references::canBeIn).between(before, after, changes::add);
-
-        Node root = before.root();
-        for (NodePair pair : changes) {
-            if (pair.before() != null && pair.after() != null && !references.areKept(pair)) {
-                byte[] own = followed(pair.before(), pair.after(), references, newKeys);
-                root = pair.place().changedIn(root, pair.place().key(), node -> node.withOwn(own));
-            }
-        }
-        return before.withRoot(root);
+        Move move = new Move(before);
+        new NodeWalk(before.context().rootType(), references::canBeIn)
+                .between(before, after, pair -> follow(move, pair, references, newKeys));
+        return move.applyTo(before);
     }
 
-    /** Returns the old fields of a node, with those new references that have replaced an old key by its new one. */
-    private byte[] followed(Node old, Node now, MarkedFields references, Map<String, Set<String>> newKeys) {
-        ValueTypes types = new ValueTypes(before.context().rootType(), list -> null);
-        Set<MarkedFields.Value> replaced = new HashSet<>(references.in(old));
-        Map<Reference, NestedValue> written = new HashMap<>();
-        for (MarkedFields.Value value : references.in(now)) {
+    /** Adds those new references of a node to a move that have replaced an old key by its new one. */
+    private static void follow(Move move, NodePair pair, MarkedFields references, Map<String, Set<String>> newKeys) {
+        if (pair.before() == null || pair.after() == null || references.areKept(pair)) {
+            return;
+        }
+
+        Set<MarkedFields.Value> replaced = new HashSet<>(references.in(pair.before()));
+        Set<Reference> written = new HashSet<>();
+        for (MarkedFields.Value value : references.in(pair.after())) {
             if (!replaced.remove(value)) {
-                written.put(
-                        new Reference(value.field(), value.text()),
-                        NestedValue.of(types, now.message()).at(value.path()));
+                written.add(new Reference(value.field(), value.text()));
             }
         }
-        Message own = old.message();
         for (MarkedFields.Value value : replaced) {
             for (String key : newKeys.getOrDefault(value.text(), Set.of())) {
-                NestedValue next = written.get(new Reference(value.field(), key));
-                own = next == null
-                        ? own
-                        : NestedValue.of(types, own).at(value.path()).replacedBy(next.value());
+                if (written.contains(new Reference(value.field(), key))) {
+                    move.set(pair.place(), value.path(), key);
+                }
             }
         }
-        return Canonical.encode(old.shape(), own.toByteArray());
     }
 
     private String key(ConfigPath path) {

@@ -20,18 +20,13 @@ import java.util.function.Function;
  * that do not touch the difference need not be shown to it. Immutable.
  */
 final class Replay {
-    /** The trees around a commit that counts as not made. */
-    private record Omission(Tree before, Tree after) {}
 
     private final SecretMerge merger;
     private final Tree real;
     private final Tree imagined;
 
     /** The commits that count as not made, the newest first, without those that rolled them back. */
-    private final List<Omission> omissions;
-
-    /** The moves of these commits that only the real tree has, the newest first. */
-    private final List<OmittedCommit> moves;
+    private final List<OmittedCommit> omitted;
 
     /** The nodes in which the two trees differ, and the paths above them. A container without keys counts as one node. */
     private final Set<ConfigPath> places = new HashSet<>();
@@ -42,17 +37,16 @@ final class Replay {
     private final Set<ConfigPath> withLists = new HashSet<>();
 
     Replay(SecretMerge merger, Tree real, Tree imagined) {
-        this(merger, real, imagined, List.of(), List.of());
+        this(merger, real, imagined, List.of());
     }
 
-    private Replay(SecretMerge merger, Tree real, Tree imagined, List<Omission> omissions, List<OmittedCommit> moves) {
+    private Replay(SecretMerge merger, Tree real, Tree imagined, List<OmittedCommit> omitted) {
         this.merger = merger;
-        this.omissions = omissions;
-        this.moves = moves;
+        this.omitted = omitted;
         this.real = real;
         this.imagined = imagined;
         // A node that has moved twice has passed a key at which the trees do not differ.
-        moves.stream().flatMap(OmittedCommit::ends).forEach(places::add);
+        omitted.stream().flatMap(OmittedCommit::ends).forEach(places::add);
         TreeDiff.between(real, imagined, (NodeChange change) -> {
             ConfigPath place = change.path();
             places.add(place);
@@ -92,37 +86,37 @@ final class Replay {
     /** Returns this replay after a commit that counts as not made. */
     Replay skipping(Tree before, Tree after, CommitObject commit) {
         if (commit.rollsBack() > 0) {
-            return new Replay(merger, after, at(before), omissions, outlasting(commit.rollsBack()));
+            return new Replay(merger, after, at(before), afterRollback(commit.rollsBack()));
         }
-        List<Omission> more = new ArrayList<>(omissions);
-        more.add(0, new Omission(before, after));
-        List<OmittedCommit> open = new ArrayList<>(moves);
-        open.add(0, new OmittedCommit(commit.sequence(), merger.settings().schema(), before, after));
-        return new Replay(merger, after, at(before), more, open);
+        List<OmittedCommit> more = new ArrayList<>(omitted);
+        more.add(0, new OmittedCommit(commit.sequence(), merger.settings().schema(), before, after));
+        return new Replay(merger, after, at(before), more);
     }
 
-    /** Returns the moves that the real tree still has after the rollback of a commit. */
-    private List<OmittedCommit> outlasting(long sequence) {
-        List<OmittedCommit> left = new ArrayList<>();
-        for (OmittedCommit each : moves) {
-            if (each.sequence() != sequence && !each.isRolledBack()) {
-                left.add(each);
-            } else if (each.areBuiltOn(left)) {
-                left.add(each.rolledBack());
+    /** Returns the omitted commits with only those moves that the real tree still has after the rollback of one. */
+    private List<OmittedCommit> afterRollback(long sequence) {
+        List<OmittedCommit> all = new ArrayList<>();
+        List<OmittedCommit> staying = new ArrayList<>();
+        for (OmittedCommit each : omitted) {
+            boolean isOpen = each.isOpen() && each.sequence() != sequence;
+            boolean stays = isOpen || each.isBuiltOn(staying);
+            if (stays) {
+                staying.add(each);
             }
+            all.add(isOpen ? each : each.closed(stays));
         }
-        return left;
+        return all;
     }
 
     /** Returns this replay after a commit that was made. In a conflict, ours is the side of that commit. */
     Replay following(Tree before, Tree after, Function<Conflict, MergeChoice> decide) {
         Tree start = at(before);
-        List<OmittedCommit> open = new ArrayList<>(moves);
+        List<OmittedCommit> next = new ArrayList<>(omitted);
         for (OmittedCommit needed : neededBy(before, after)) {
             if (needed.paths().values().stream()
                     .allMatch(path ->
                             decide.apply(new Conflict(path.toString(), "", null, null, null)) == MergeChoice.OURS)) {
-                open.remove(needed);
+                next.set(next.indexOf(needed), needed.closed(false));
                 start = carried(
                         needed.before(),
                         needed.alone(),
@@ -130,14 +124,14 @@ final class Replay {
                         conflict -> isRemovedByTheirs(conflict) ? MergeChoice.THEIRS : MergeChoice.OURS);
             }
         }
-        return new Replay(merger, after, followed(before, start, after, decide), omissions, open);
+        return new Replay(merger, after, followed(before, start, after, decide), next);
     }
 
-    /** Returns the moves that a commit builds on, and those that these build on; the oldest first. */
+    /** Returns the omitted commits whose moves a commit builds on, and those that these build on; the oldest first. */
     private List<OmittedCommit> neededBy(Tree before, Tree after) {
         List<OmittedCommit> needed = new ArrayList<>();
-        for (OmittedCommit each : moves) {
-            if (each.areBuiltOn(before, after) || each.areBuiltOn(needed)) {
+        for (OmittedCommit each : omitted) {
+            if (each.isBuiltOn(before, after) || each.isBuiltOn(needed)) {
                 needed.add(0, each);
             }
         }
@@ -170,10 +164,12 @@ final class Replay {
 
     /** Returns a tree with a node as the newest omitted commit added it; the same tree if none did. */
     private Tree withAdded(Tree tree, ConfigPath path) {
-        return omissions.stream()
-                .filter(each -> !tree.isInList(path) && each.after.exists(path) && !each.before.exists(path))
+        return omitted.stream()
+                .filter(each -> !tree.isInList(path)
+                        && each.after().exists(path)
+                        && !each.before().exists(path))
                 .findFirst()
-                .map(addition -> tree.restore(path, addition.after))
+                .map(addition -> tree.restore(path, addition.after()))
                 .orElse(tree);
     }
 
