@@ -18,7 +18,6 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.store.BlobId;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The records of one reconciler in the store: its side branch and its lease. Thread-safe. */
@@ -143,7 +141,7 @@ public final class Ledger {
                 commit(records -> {
                     // The number tells whether another process has done this meanwhile.
                     if (records.isRegistered() && records.header().getLease() == number) {
-                        markAsCopy(records, repository.now());
+                        records.markAsCopy(repository.now());
                         records.header().setLease(number + 1);
                     }
                 });
@@ -156,26 +154,6 @@ public final class Ledger {
             }
             checkIsOwn(records);
         });
-    }
-
-    static void markAsCopy(Records records, long now) {
-        records.header().setPause(Header.Pause.COPY).clearPausedBy();
-        Stream.concat(records.pending().map(Records::path), records.results().map(Records::path))
-                .forEach(path -> {
-                    Pending old = records.pending(path);
-                    Pending.Builder due =
-                            Pending.newBuilder().setUncertain(true).setSinceTime(now);
-                    if (old != null) {
-                        due.setAdded(Records.added(old))
-                                .setLeft(old.getLeft())
-                                .setTried(old.getTried())
-                                .setVacates(old.getVacates())
-                                .setMovedTo(old.getMovedTo())
-                                .setMovedFrom(old.getMovedFrom())
-                                .addAllStrays(old.getStraysList());
-                    }
-                    records.putPending(path, HeadComparison.setRemoved(due, old != null && old.getRemoved()));
-                });
     }
 
     private void checkIsOwn(Records records) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +59,7 @@ public final class LedgerEdit {
 
     /** Treats the records as those of a copy, after the store has lost writes. Later calls get numbers above one that was given out. */
     public void distrust(long lastCall) {
-        Ledger.markAsCopy(records, now);
+        records.markAsCopy(now);
         header.setCall(Math.max(header.getCall(), Math.max(lastCall, now)));
     }
 
@@ -107,8 +106,7 @@ public final class LedgerEdit {
         var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, last != null && !old.getUncertain());
         Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
         if (last == null && !call.isRemoved()) {
-            long added = old.getMovedFrom().isEmpty() ? Records.added(old) : old.getAdded();
-            header.setAdded(Math.max(header.getAdded(), added));
+            records.beginAddition(old);
         }
         OpenCall.Builder open = OpenCall.newBuilder()
                 .setNumber(number)
@@ -166,25 +164,13 @@ public final class LedgerEdit {
             records.putPending(path, HeadComparison.dueAtOnce(old.toBuilder().clearOpen()));
             return;
         }
-        if (call.isRemoved() && !isMove && old.getLeft() > 0 && header.getAdded() >= old.getLeft()) {
-            repeatAdditions(old.getLeft());
+        if (call.isRemoved() && !isMove && old.getLeft() > 0) {
+            records.addedSince(old.getLeft()).forEach(this::repeat);
         }
         if (call.isRemoved() && !old.getMovedTo().isEmpty()) {
             repeat(old.getMovedTo()); // a node that has moved on has waited only for its last path
         }
         settle(call, old);
-    }
-
-    /** Repeats the additions that have overtaken a failing or braked removal, because one of them may be of the same device. */
-    private void repeatAdditions(long sequence) {
-        Stream.concat(
-                        records.results()
-                                .filter(row -> row.getAdded() >= sequence)
-                                .map(Records::path),
-                        records.pending()
-                                .filter(row -> !row.getHasResult() && Records.added(row) >= sequence)
-                                .map(Records::path))
-                .forEach(this::repeat);
     }
 
     private void settle(Assignment call, Pending old) {

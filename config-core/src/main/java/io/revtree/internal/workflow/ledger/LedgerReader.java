@@ -110,7 +110,7 @@ final class LedgerReader {
                 return last.report;
             }
             if (isCopy) {
-                Ledger.markAsCopy(records, repository.now());
+                records.markAsCopy(repository.now());
             }
             CommitState state = of.compare(records, head).head();
             LedgerReport report = new LedgerReport(name, records, state, null);

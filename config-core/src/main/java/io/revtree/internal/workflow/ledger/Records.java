@@ -215,6 +215,42 @@ final class Records {
                         .build());
     }
 
+    /** Returns the reads of the last successful call. */
+    static List<ReadDigest> appliedReads(Result row) {
+        return row.getFailed() ? row.getApplied().getReadsList() : row.getReadsList();
+    }
+
+    /** Returns the reads for the index. */
+    private static Set<String> readsOf(@Nullable ResultOrBuilder row) {
+        Set<String> reads = new HashSet<>();
+        if (row != null) {
+            row.getReadsList().stream()
+                    .map(ReadDigest::getRead)
+                    .filter(read -> !new Read(read).isOfReferences())
+                    .forEach(reads::add);
+        }
+        return reads;
+    }
+
+    // Additions. One that overtakes a failing or braked removal may be of the same device.
+
+    /** Notes that the first call of a target begins. */
+    void beginAddition(Pending row) {
+        header.setAdded(Math.max(header.getAdded(), row.getMovedFrom().isEmpty() ? added(row) : row.getAdded()));
+    }
+
+    /** Returns the targets whose nodes were added at or after a sequence, if any such addition has begun. */
+    Stream<String> addedSince(long sequence) {
+        if (header.getAdded() < sequence) {
+            return Stream.empty();
+        }
+        return Stream.concat(
+                results().filter(row -> row.getAdded() >= sequence).map(Records::path),
+                pending()
+                        .filter(row -> !row.getHasResult() && added(row) >= sequence)
+                        .map(Records::path));
+    }
+
     /** Notes that a target has its node again, so that a removal which is pending by then may be of the same device. */
     void countAsAdded(String path, long sequence) {
         Result result = result(path);
@@ -266,21 +302,25 @@ final class Records {
                                 .build()));
     }
 
-    /** Returns the reads of the last successful call. */
-    static List<ReadDigest> appliedReads(Result row) {
-        return row.getFailed() ? row.getApplied().getReadsList() : row.getReadsList();
-    }
-
-    /** Returns the reads for the index. */
-    private static Set<String> readsOf(@Nullable ResultOrBuilder row) {
-        Set<String> reads = new HashSet<>();
-        if (row != null) {
-            row.getReadsList().stream()
-                    .map(ReadDigest::getRead)
-                    .filter(read -> !new Read(read).isOfReferences())
-                    .forEach(reads::add);
-        }
-        return reads;
+    /** Pauses the reconciler and makes all targets due, since these records do not tell what the devices have. */
+    void markAsCopy(long now) {
+        header.setPause(Header.Pause.COPY).clearPausedBy();
+        Stream.concat(pending().map(Records::path), results().map(Records::path))
+                .forEach(path -> {
+                    Pending old = pending(path);
+                    Pending.Builder due =
+                            Pending.newBuilder().setUncertain(true).setSinceTime(now);
+                    if (old != null) {
+                        due.setAdded(added(old))
+                                .setLeft(old.getLeft())
+                                .setTried(old.getTried())
+                                .setVacates(old.getVacates())
+                                .setMovedTo(old.getMovedTo())
+                                .setMovedFrom(old.getMovedFrom())
+                                .addAllStrays(old.getStraysList());
+                    }
+                    putPending(path, HeadComparison.setRemoved(due, old != null && old.getRemoved()));
+                });
     }
 
     // Pending targets
