@@ -107,6 +107,23 @@ class SideBranchTest {
     }
 
     @Test
+    void aQuestionIsAskedAgainIfItsStateIsCollectedMeanwhile() {
+        open(store).commit(add("old"));
+        UnaryOperator<Tree> overtaken = after(
+                () -> {
+                    open(store).delete();
+                    open(store).commit(add("new"));
+                    users.collectGarbage();
+                },
+                tree -> tree);
+
+        Voltha read = open(store).read(tree ->
+                (Voltha) overtaken.apply(Objects.requireNonNull(tree)).read(ConfigPath.ROOT, -1));
+
+        assertThat(read.getAdaptersList()).extracting(Adapter::getId).containsExactly("new");
+    }
+
+    @Test
     void aChangeThatLosesARaceRunsAgain() {
         open(store).commit(after(() -> open(store).commit(add("other")), add("own")));
 
