@@ -29,7 +29,8 @@ public final class ProposalEntries {
         }
 
         Tree writeTo(Tree tree) {
-            Records header = Records.newBuilder().setLastId(lastId).build();
+            Records header = ((Records) tree.root().message())
+                    .toBuilder().setLastId(lastId).build();
             return entries.writeTo(tree.update(ConfigPath.ROOT, header, false));
         }
 
