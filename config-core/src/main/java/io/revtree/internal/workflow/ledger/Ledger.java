@@ -161,7 +161,7 @@ public final class Ledger {
         if (!records.isRegistered()) {
             throw forgotten();
         }
-        if (!header.getPattern().equals(pattern) || !header.getBranch().equals(branchName)) {
+        if (!isFor(records)) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the reconciler " + name + " has the pattern " + header.getPattern() + " on the branch "

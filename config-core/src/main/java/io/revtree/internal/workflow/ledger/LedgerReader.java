@@ -10,7 +10,6 @@ import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.time.Instant;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The reader of one reconciler's records for operators. It keeps its last report, since a page asks again and again. Thread-safe. */
@@ -24,29 +23,18 @@ final class LedgerReader {
 
     private final Repository repository;
     private final String name;
-    private final BiFunction<String, String, Ledger> ledgers;
-    private final Supplier<RuntimeException> unknown;
+    private final Ledgers ledgers;
     private final SideBranch<Records> side;
     private final LeaseRef lease;
 
     private volatile @Nullable Ledger ledger;
     private volatile @Nullable Known known;
 
-    /**
-     * Prepares to read, without asking the store.
-     *
-     * @param ledgers returns the ledger for a pattern and a branch
-     * @param unknown returns the exception for a reconciler without records
-     */
-    LedgerReader(
-            Repository repository,
-            String name,
-            BiFunction<String, String, Ledger> ledgers,
-            Supplier<RuntimeException> unknown) {
+    /** Prepares to read, without asking the store. */
+    LedgerReader(Repository repository, String name, Ledgers ledgers) {
         this.repository = repository;
         this.name = name;
         this.ledgers = ledgers;
-        this.unknown = unknown;
         this.side = Ledger.sideBranch(repository, name);
         this.lease = Ledger.lease(repository, name);
     }
@@ -82,7 +70,7 @@ final class LedgerReader {
 
     private Records registered(@Nullable Records records) {
         if (records == null || !records.isRegistered()) {
-            throw unknown.get();
+            throw ledgers.unknown(name);
         }
         return records;
     }
@@ -91,7 +79,7 @@ final class LedgerReader {
         Ledger same = ledger;
         if (same == null || !same.isFor(records)) {
             Header.Builder header = records.header();
-            same = ledgers.apply(header.getPattern(), header.getBranch());
+            same = ledgers.ledger(name, header.getPattern(), header.getBranch());
             ledger = same;
         }
         return same;

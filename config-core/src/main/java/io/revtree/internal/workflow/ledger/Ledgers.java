@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +111,7 @@ public final class Ledgers implements Reconcilers, Workflow {
         Tree tree = branches.open(branch).refresh().tree();
         targets.check(tree);
         targets.checkType(tree, type);
-        Ledger ledger = new Ledger(repository, branches, views, merges, name, targets.toString(), branch);
+        Ledger ledger = ledger(name, targets.toString(), branch);
         ledger.register();
         return ledger;
     }
@@ -335,9 +334,11 @@ public final class Ledgers implements Reconcilers, Workflow {
         if (!NAME.matcher(name).matches() || repository.store().readRef(HEADS + name) == null) {
             throw unknown(name);
         }
-        BiFunction<String, String, Ledger> ledgers =
-                (pattern, branch) -> new Ledger(repository, branches, views, merges, name, pattern, branch);
-        return readers.computeIfAbsent(name, same -> new LedgerReader(repository, name, ledgers, () -> unknown(name)));
+        return readers.computeIfAbsent(name, same -> new LedgerReader(repository, name, this));
+    }
+
+    Ledger ledger(String name, String pattern, String branch) {
+        return new Ledger(repository, branches, views, merges, name, pattern, branch);
     }
 
     /** Returns a ledger in which a copy of the tree has been noted, so that no later note undoes an edit. */
@@ -350,7 +351,7 @@ public final class Ledgers implements Reconcilers, Workflow {
         return ledger;
     }
 
-    private ReconcilerException unknown(String name) {
+    ReconcilerException unknown(String name) {
         List<String> others =
                 names().stream().filter(other -> !other.equals(name)).limit(10).toList();
         return new ReconcilerException(
