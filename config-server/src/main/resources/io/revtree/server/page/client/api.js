@@ -17,8 +17,8 @@ const OF_ALL_BRANCHES =
 /** The header without which the server takes no write in a session. */
 const FROM_PAGE = {'Revtree-Page': '1'};
 
-/** The place of a fault in the body of a request. Only the field means something to a user who has filled in a form. */
-const IN_BODY = /^the body, line \d+(?:, \$(?:\.edits\[0\]\.value)?\.?(.*?)(?: of [\w.]+)?)?: /;
+/** The JSON path of a node in the body of a request. Only the rest means something to a user who has filled in a form. */
+const TO_NODE = /^\$(?:\.edits\[0\]\.value)?\.?/;
 
 /** Thrown for a response that is not a success, and for input that cannot be sent. */
 export class Problem extends Error {
@@ -35,6 +35,8 @@ export class Problem extends Error {
     this.inText = null;
     /** The server's name for the cause, such as PROTECTED; empty if the status says all. */
     this.reason = '';
+    /** Whether a secret is the cause, as in a search that compares one. */
+    this.isAboutSecret = false;
   }
 
   /** Returns whether the server or its store is unavailable, so that the same request can succeed later. */
@@ -54,12 +56,12 @@ export function asProblem(caught) {
 
 /**
  * @param {number} status
- * @param {string} detail
+ * @param {{detail?: string, place?: string, problem?: string}} members those of the server's problem
  */
-function refusal(status, detail = `the server answered ${status}`) {
+function refusal(status, {detail = `the server answered ${status}`, place = '', problem = detail} = {}) {
   if (status === 403) return new Problem(status, `Not allowed: ${detail}`);
-  const [position = '', place = ''] = IN_BODY.exec(detail) ?? [];
-  return new Problem(status, `${place && `${place}: `}${detail.slice(position.length)}`, place.split(/[.[]/)[0]);
+  const field = place.replace(TO_NODE, '');
+  return new Problem(status, `${field && `${field}: `}${problem}`, field.split(/[.[]/)[0]);
 }
 
 const isRead = (method = 'GET') => method === 'GET' || method === 'HEAD';
@@ -144,9 +146,10 @@ export async function send(method, url, {body, yaml, conditions, patienceMillis}
 function jsonOf({response, text}) {
   const json = response.headers.get('Content-Type')?.includes('json') ? JSON.parse(text) : {};
   if (response.ok) return json;
-  throw Object.assign(refusal(response.status, json.detail), {
+  throw Object.assign(refusal(response.status, json), {
     inText: json.line ? json : null,
     reason: json.reason ?? '',
+    isAboutSecret: !!json.secret,
   });
 }
 

@@ -54,7 +54,7 @@ export async function refuseSecretSearch(pattern, where, at) {
     const [path = ''] = FIELD_PATH.exec(condition) ?? [];
     const [field, value] = [path.replace(SELECTOR, '[$1=x]'), condition.slice(path.length + 1)];
     const refusal = await objection(`${field}=${value === 'null' || !value ? value : 'x'}`);
-    if (refusal?.message.includes('is a secret'))
+    if (refusal?.isAboutSecret)
       throw new Problem(
         400,
         `A secret cannot be searched by its value: ${field} is one, or has one. The value was not sent.`,
