@@ -2,6 +2,7 @@ package io.revtree.store.cassandra;
 
 import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
+import io.revtree.store.internal.WatchThread;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -23,45 +24,29 @@ final class CassandraRefWatch {
     private final Duration interval;
     private final RefHints hints;
     private final Supplier<Map<String, Long>> readVersions;
-    private final Thread thread;
-    private boolean started; // guarded by this
-    private boolean stopped; // guarded by this
+    private final String store;
+    private final WatchThread thread = new WatchThread();
 
     /** @param readVersions returns the refs, each with a number that changes when the ref moves */
     CassandraRefWatch(String store, Duration interval, RefHints hints, Supplier<Map<String, Long>> readVersions) {
         this.interval = interval;
         this.hints = hints;
         this.readVersions = readVersions;
-        this.thread = new Thread(this::run, "revtree-watch " + store);
-        thread.setDaemon(true);
+        this.store = store;
     }
 
-    synchronized void start() {
-        if (!started && !stopped) {
-            started = true;
-            thread.start();
-        }
+    void start() {
+        thread.start("revtree-watch " + store, this::run);
     }
 
     /** Prevents further polls; one that is running continues. */
-    synchronized void stop() {
-        stopped = true;
-        notifyAll();
+    void stop() {
+        thread.stop();
     }
 
-    /**
-     * Waits for the thread to end, for {@link #STOP_WAIT} at most, because a running poll can delay it. To be called
-     * after {@link #stop}.
-     */
+    /** Waits for the thread to end, for {@link #STOP_WAIT} at most, because a running poll can delay it. */
     void awaitStop() {
-        if (Thread.currentThread() == thread) {
-            return;
-        }
-        try {
-            thread.join(STOP_WAIT.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        thread.close(STOP_WAIT, () -> {});
     }
 
     private void run() {
@@ -74,12 +59,12 @@ final class CassandraRefWatch {
                 last = now;
                 fault = "";
             } catch (StoreException e) {
-                if (!fault.equals(String.valueOf(e.getMessage())) && !isStopped()) {
+                if (!fault.equals(String.valueOf(e.getMessage())) && !thread.isStopped()) {
                     fault = String.valueOf(e.getMessage());
                     LOG.warn("Changes of refs cannot be noticed until this is resolved: {}", fault);
                 }
             }
-        } while (awaitNextPoll());
+        } while (thread.pause(interval));
     }
 
     private void compare(@Nullable Map<String, Long> last, Map<String, Long> now) {
@@ -94,22 +79,5 @@ final class CassandraRefWatch {
             }
         });
         last.keySet().stream().filter(name -> !now.containsKey(name)).forEach(hints::changed);
-    }
-
-    private synchronized boolean isStopped() {
-        return stopped;
-    }
-
-    /** Waits for the time of the next poll. Returns false if the watch was stopped instead. */
-    private synchronized boolean awaitNextPoll() {
-        long deadline = System.nanoTime() + interval.toNanos();
-        for (long left = interval.toNanos(); left > 0 && !stopped; left = deadline - System.nanoTime()) {
-            try {
-                wait(left / 1_000_000, (int) (left % 1_000_000));
-            } catch (InterruptedException e) {
-                return false;
-            }
-        }
-        return !stopped;
     }
 }

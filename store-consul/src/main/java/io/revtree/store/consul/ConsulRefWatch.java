@@ -2,6 +2,7 @@ package io.revtree.store.consul;
 
 import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
+import io.revtree.store.internal.WatchThread;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>As Consul requires, it starts again from 0 if the index goes back, for instance after a snapshot was restored. It never waits
  * with index 0, since Consul then answers at once.
  */
-final class ConsulRefWatch implements Runnable, AutoCloseable {
+final class ConsulRefWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.consul.RefWatch");
 
@@ -28,13 +29,12 @@ final class ConsulRefWatch implements Runnable, AutoCloseable {
 
     private static final Duration BACKOFF_MIN = Duration.ofMillis(100);
     private static final Duration BACKOFF_MAX = Duration.ofSeconds(10);
-    private static final long CLOSE_MILLIS_MAX = 5_000;
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
 
     private final ConsulHttp http;
     private final KeyLayout layout;
     private final RefHints hints;
-    private @Nullable Thread thread; // guarded by this
-    private boolean closed; // guarded by this
+    private final WatchThread thread = new WatchThread();
     private @Nullable Map<String, Long> seen; // used by the thread only: the index of the last write of each ref
 
     ConsulRefWatch(ConsulHttp http, KeyLayout layout, RefHints hints) {
@@ -44,20 +44,16 @@ final class ConsulRefWatch implements Runnable, AutoCloseable {
     }
 
     /** Starts the thread at the first call. It gives a first hint as soon as it knows the refs. */
-    synchronized void start() {
-        if (thread == null && !closed) {
-            thread = new Thread(this, "revtree-consul-watch");
-            thread.setDaemon(true);
-            thread.start();
-        }
+    void start() {
+        thread.start("revtree-consul-watch", this::run);
     }
 
-    @Override
-    public void run() {
+    private void run() {
         ConsulKeys keys = null;
         long index = 0;
         int failures = 0;
-        while (!isClosed()) {
+        Duration pause = Duration.ZERO;
+        while (thread.pause(pause)) {
             long begun = System.nanoTime();
             try {
                 ConsulKeys now = layout.forReading();
@@ -70,12 +66,12 @@ final class ConsulRefWatch implements Runnable, AutoCloseable {
                 }
                 failures = 0;
                 giveHints(keys, reading.values());
-                pause(PACE.toNanos() - (System.nanoTime() - begun));
+                pause = PACE.minusNanos(System.nanoTime() - begun);
             } catch (StoreException e) {
-                if (failures == 0 && !isClosed()) {
+                if (failures == 0 && !thread.isStopped()) {
                     LOG.warn("{} gives no hints of refs for now: {}", http, e.getMessage());
                 }
-                pause(backoff(failures));
+                pause = Duration.ofNanos(backoff(failures));
                 failures++;
             }
         }
@@ -108,50 +104,14 @@ final class ConsulRefWatch implements Runnable, AutoCloseable {
         return ThreadLocalRandom.current().nextLong(most / 2, most + 1);
     }
 
-    private synchronized boolean isClosed() {
-        return closed;
-    }
-
-    private synchronized void pause(long nanos) {
-        long end = System.nanoTime() + nanos;
-        for (long left = nanos; left > 0 && !closed; left = end - System.nanoTime()) {
-            try {
-                wait(left / 1_000_000, (int) (left % 1_000_000));
-            } catch (InterruptedException e) {
-                closed = true; // only foreign code interrupts this thread, to end it
-            }
-        }
-    }
-
     /** Ends the thread after the current query. */
-    synchronized void stop() {
-        closed = true;
-        notifyAll();
+    void stop() {
+        thread.stop();
     }
 
     /** Cancels the current query, and waits for the end of the thread unless it is the calling one. */
     @Override
     public void close() {
-        Thread running;
-        synchronized (this) {
-            stop();
-            running = thread;
-        }
-        if (running == null || running == Thread.currentThread()) {
-            return;
-        }
-        boolean interrupted = false;
-        long end = System.nanoTime() + CLOSE_MILLIS_MAX * 1_000_000;
-        while (running.isAlive() && System.nanoTime() - end < 0) {
-            http.abort(); // repeated, since another query may have started
-            try {
-                running.join(10);
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        thread.close(CLOSE_WAIT, http::abort);
     }
 }

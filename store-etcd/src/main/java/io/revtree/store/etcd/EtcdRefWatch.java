@@ -8,7 +8,8 @@ import io.grpc.Deadline;
 import io.grpc.Status;
 import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
-import java.util.concurrent.CountDownLatch;
+import io.revtree.store.internal.WatchThread;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,13 +26,12 @@ final class EtcdRefWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.etcd.RefWatch");
     private static final long BACKOFF_MILLIS_MIN = 50;
     private static final int BACKOFF_DOUBLINGS_MAX = 6;
-    private static final long CLOSE_WAIT_MILLIS = 5_000;
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
 
     private final Cluster cluster;
     private final EtcdKeys keys;
     private final RefHints hints;
-    private final CountDownLatch closing = new CountDownLatch(1);
-    private final Thread thread = new Thread(this::run, "revtree-etcd-watch");
+    private final WatchThread thread = new WatchThread();
     private long nextRevision; // the first revision not seen yet, 0 for the newest; only used by the thread
     private int failures; // since the last successful start; only used by the thread
 
@@ -40,18 +40,15 @@ final class EtcdRefWatch implements AutoCloseable {
         this.keys = keys;
         this.hints = hints;
         this.nextRevision = from;
-        thread.setDaemon(true);
-        thread.start();
+        thread.start("revtree-etcd-watch", this::run);
     }
 
     private void run() {
         try {
-            while (closing.getCount() > 0) {
+            long backoffMillis = 0;
+            while (thread.pause(Duration.ofMillis(backoffMillis))) {
                 follow();
-                long backoff = BACKOFF_MILLIS_MIN << Math.min(failures++, BACKOFF_DOUBLINGS_MAX);
-                if (closing.await(backoff, TimeUnit.MILLISECONDS)) {
-                    return;
-                }
+                backoffMillis = BACKOFF_MILLIS_MIN << Math.min(failures++, BACKOFF_DOUBLINGS_MAX);
             }
         } catch (InterruptedException e) {
             LOG.debug("the watch of refs at {} has ended", cluster); // only close interrupts it
@@ -88,7 +85,7 @@ final class EtcdRefWatch implements AutoCloseable {
     }
 
     private void ended(WatchStream stream, Status status) {
-        if (closing.getCount() == 0) {
+        if (thread.isStopped()) {
             return;
         }
         if (failures == 0) {
@@ -164,15 +161,8 @@ final class EtcdRefWatch implements AutoCloseable {
      */
     @Override
     public void close() {
-        closing.countDown();
+        thread.stop();
         thread.interrupt();
-        if (Thread.currentThread() == thread) {
-            return;
-        }
-        try {
-            thread.join(CLOSE_WAIT_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        thread.close(CLOSE_WAIT, () -> {});
     }
 }

@@ -2,6 +2,7 @@ package io.revtree.store.http;
 
 import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
+import io.revtree.store.internal.WatchThread;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,11 +29,8 @@ final class HintReader implements AutoCloseable {
     private final RefHints hints;
     private final Duration silenceMax;
     private final CountDownLatch connected = new CountDownLatch(1);
-
-    // Guarded by this.
-    private @Nullable Thread thread;
-    private @Nullable DataInputStream stream;
-    private boolean isClosed;
+    private final WatchThread thread = new WatchThread();
+    private volatile @Nullable DataInputStream stream;
 
     HintReader(StoreClient client, RefHints hints, Duration silenceMax) {
         this.client = client;
@@ -42,13 +40,7 @@ final class HintReader implements AutoCloseable {
 
     /** Starts to read, unless that has happened; returns when the server sends hints, or cannot be reached. */
     void start() {
-        synchronized (this) {
-            if (thread == null && !isClosed) {
-                thread = new Thread(this::read, "revtree-hints");
-                thread.setDaemon(true);
-                thread.start();
-            }
-        }
+        thread.start("revtree-hints", this::read);
         try {
             boolean unused = connected.await(client.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -58,10 +50,11 @@ final class HintReader implements AutoCloseable {
 
     private void read() {
         long pauseMillis = 10;
-        while (isOpen()) {
+        while (!thread.isStopped()) {
             try (DataInputStream in = client.send(
                     StoreRoute.WATCH, out -> StoreFrames.write(out, ""), client.requestTimeout(), silenceMax)) {
-                if (!keep(in)) {
+                stream = in;
+                if (thread.isStopped()) {
                     return;
                 }
                 pauseMillis = 10;
@@ -74,48 +67,22 @@ final class HintReader implements AutoCloseable {
                     hints.changed(StoreFrames.readText(in));
                 }
             } catch (IOException | StoreException e) {
-                if (isOpen()) {
+                if (!thread.isStopped()) {
                     LOG.debug("No hints of refs from {} for now: {}", client.shown(), e.getMessage());
                 }
             }
             connected.countDown();
-            if (!pause(pauseMillis)) {
+            if (!thread.pause(Duration.ofMillis(pauseMillis))) {
                 return;
             }
             pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
         }
     }
 
-    private synchronized boolean isOpen() {
-        return !isClosed;
-    }
-
-    private synchronized boolean keep(DataInputStream in) {
-        stream = in;
-        return !isClosed;
-    }
-
-    private synchronized boolean pause(long millis) {
-        long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        try {
-            for (long left = millis; left > 0 && !isClosed; ) {
-                wait(left);
-                left = TimeUnit.NANOSECONDS.toMillis(untilNanos - System.nanoTime());
-            }
-            return !isClosed;
-        } catch (InterruptedException e) {
-            return false;
-        }
-    }
-
     @Override
     public void close() {
-        DataInputStream open;
-        synchronized (this) {
-            isClosed = true;
-            open = stream;
-            notifyAll();
-        }
+        thread.stop(); // first, so that the thread itself closes a later stream
+        DataInputStream open = stream;
         connected.countDown();
         if (open != null) {
             try {

@@ -2,10 +2,9 @@ package io.revtree.store.redis;
 
 import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
+import io.revtree.store.internal.WatchThread;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,14 +18,13 @@ import org.slf4j.LoggerFactory;
 final class RedisRefWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.redis.RefWatch");
-    private static final long CLOSE_SECONDS = 5;
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
 
     private final MasterClient master;
     private final RedisKeys keys;
     private final RefHints hints;
     private final Duration pollInterval;
-    private final CountDownLatch closing = new CountDownLatch(1);
-    private @Nullable Thread thread; // guarded by this
+    private final WatchThread thread = new WatchThread();
     private NodeClient.@Nullable Subscription subscription; // used by the thread only
     private byte @Nullable [] moves; // used by the thread only
     private boolean warned; // used by the thread only
@@ -40,12 +38,8 @@ final class RedisRefWatch implements AutoCloseable {
     }
 
     /** Starts the thread if it does not run yet. Moves after this method returned are reported. */
-    synchronized void start() {
-        if (thread == null && closing.getCount() > 0) {
-            thread = new Thread(this::run, "revtree-redis-watch");
-            thread.setDaemon(true);
-            thread.start();
-        }
+    void start() {
+        thread.start("revtree-redis-watch", this::run);
     }
 
     private void run() {
@@ -63,9 +57,10 @@ final class RedisRefWatch implements AutoCloseable {
                         warned = true;
                     }
                 }
-            } while (!closing.await(pollInterval.toNanos(), TimeUnit.NANOSECONDS) && !master.isClosed());
-        } catch (InterruptedException e) {
-            LOG.warn("The thread that watches refs was interrupted and ends", e);
+            } while (thread.pause(pollInterval) && !master.isClosed());
+            if (!thread.isStopped() && !master.isClosed()) {
+                LOG.warn("The thread that watches refs was interrupted and ends");
+            }
         } finally {
             unsubscribe();
         }
@@ -111,25 +106,6 @@ final class RedisRefWatch implements AutoCloseable {
     /** Ends the thread. No hint follows after this method returned, unless a listener itself called it. */
     @Override
     public void close() {
-        closing.countDown();
-        Thread running;
-        synchronized (this) {
-            running = thread;
-        }
-        if (running == null || running == Thread.currentThread()) {
-            return;
-        }
-        boolean interrupted = false;
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
-        while (running.isAlive() && System.nanoTime() - deadline < 0) {
-            try {
-                running.join(TimeUnit.SECONDS.toMillis(CLOSE_SECONDS));
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        thread.close(CLOSE_WAIT, () -> {});
     }
 }

@@ -1,0 +1,5 @@
+/** Code that Revtree's own stores share. It is not API, and can change in any release. */
+@NullMarked
+package io.revtree.store.internal;
+
+import org.jspecify.annotations.NullMarked;
