@@ -6,16 +6,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.revtree.server.Issuer;
-import io.revtree.service.net.HttpsProxy;
+import io.revtree.service.net.BoundedHttp;
+import io.revtree.service.net.BoundedHttp.Answer;
 import io.revtree.service.text.Text;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
-import io.revtree.store.StoreUrl;
-import io.revtree.store.TlsSettings;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -24,7 +20,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +41,6 @@ public record IssuerClient(
 
     private static final int CONNECT_MILLIS = 5_000;
     private static final int READ_MILLIS = 30_000;
-    private static final int ANSWER_BYTES_MAX = 1 << 20;
     private static final int QUOTE_CHARS_MAX = 300;
 
     /** A token is renewed this early, so that it does not expire on its way. */
@@ -120,14 +114,14 @@ public record IssuerClient(
      * @throws StoreUnavailableException if the issuer is away
      */
     public IssuerAnswer post(URI endpoint, Map<String, String> form) {
-        return send(
-                endpoint,
-                form.entrySet().stream()
-                        .map(field -> "&" + field.getKey() + "=" + encoded(field.getValue()))
-                        .collect(Collectors.joining(
-                                "",
-                                "client_id=" + encoded(id),
-                                secret == null ? "" : "&client_secret=" + encoded(secret))));
+        return send(endpoint, encoded(form));
+    }
+
+    private String encoded(Map<String, String> form) {
+        return form.entrySet().stream()
+                .map(field -> "&" + field.getKey() + "=" + encoded(field.getValue()))
+                .collect(Collectors.joining(
+                        "", "client_id=" + encoded(id), secret == null ? "" : "&client_secret=" + encoded(secret)));
     }
 
     private static String encoded(String text) {
@@ -136,51 +130,32 @@ public record IssuerClient(
 
     private IssuerAnswer send(URI endpoint, @Nullable String form) {
         try {
-            HttpURLConnection http = HttpsProxy.ofProcess()
-                    .connect(address(endpoint.toString()), opened -> prepare(opened, form != null));
-            try {
-                if (form != null) {
-                    try (OutputStream out = http.getOutputStream()) {
-                        out.write(form.getBytes(UTF_8));
-                    }
-                }
-                return receive(http);
-            } finally {
-                http.disconnect();
-            }
+            return receive(exchange(endpoint, form));
         } catch (IOException e) {
             String remedy = e instanceof SSLException
                     ? "name its authority with revtree login --issuer-ca FILE"
                     : "try again later, or check HTTPS_PROXY if this network has a proxy";
-            throw new StoreUnavailableException(
-                    label() + " cannot be reached (" + quote(Text.reason(e)) + "); " + remedy, e);
+            throw new StoreUnavailableException(unreachable(e) + "; " + remedy, e);
         }
     }
 
-    private void prepare(HttpURLConnection http, boolean hasForm) throws IOException {
-        http.setRequestMethod(hasForm ? "POST" : "GET");
-        http.setDoOutput(hasForm);
-        if (caFile != null && http instanceof HttpsURLConnection secure) {
-            TlsSettings tls = TlsSettings.of(StoreUrl.parse("https://issuer?ca=" + encoded(caFile)));
-            secure.setSSLSocketFactory(tls.context().getSocketFactory());
-        }
-        http.setConnectTimeout(CONNECT_MILLIS);
-        http.setReadTimeout(READ_MILLIS);
-        http.setInstanceFollowRedirects(false);
-        http.setRequestProperty("Accept", "application/json");
+    private Answer exchange(URI endpoint, @Nullable String form) throws IOException {
+        return new BoundedHttp(CONNECT_MILLIS, READ_MILLIS, caFile)
+                .send(address(endpoint.toString()), form, Map.of("Accept", "application/json"));
     }
 
-    private IssuerAnswer receive(HttpURLConnection http) throws IOException {
-        int status = http.getResponseCode();
+    private String unreachable(IOException fault) {
+        return label() + " cannot be reached (" + quote(Text.reason(fault)) + ")";
+    }
+
+    private IssuerAnswer receive(Answer response) {
+        int status = response.status();
         if (status >= 500) {
             throw new StoreUnavailableException(label() + " answers " + status + "; try again later");
         }
-        InputStream body = status >= 400 ? http.getErrorStream() : http.getInputStream();
-        IssuerAnswer answer =
-                new IssuerAnswer(this, parse(body == null ? new byte[0] : body.readNBytes(ANSWER_BYTES_MAX)));
+        IssuerAnswer answer = new IssuerAnswer(this, parse(response.text()));
         if (answer.has("error")) {
-            String words = answer.text("error")
-                    + (answer.has("error_description") ? ": " + answer.text("error_description") : "");
+            String words = errorIn(answer);
             throw new RefusedException(
                     label() + " refuses (" + quote(words) + ")",
                     "check the settings of the client " + quote(id) + " there"
@@ -199,10 +174,14 @@ public record IssuerClient(
         return answer;
     }
 
+    private static String errorIn(IssuerAnswer answer) {
+        return answer.text("error") + (answer.has("error_description") ? ": " + answer.text("error_description") : "");
+    }
+
     /** Returns an empty object for a body that is not a JSON object. The parser's message could quote a token. */
-    private static JsonObject parse(byte[] body) {
+    private static JsonObject parse(String body) {
         try {
-            return JsonParser.parseString(new String(body, UTF_8)) instanceof JsonObject json ? json : new JsonObject();
+            return JsonParser.parseString(body) instanceof JsonObject json ? json : new JsonObject();
         } catch (JsonParseException e) {
             return new JsonObject();
         }
@@ -258,8 +237,19 @@ public record IssuerClient(
         }
     }
 
-    /** Makes a refresh token worthless. */
+    /** Makes a refresh token worthless. An exception names no remedy, since a logout cannot be repeated. */
     public void revoke(URI endpoint, String refresh) {
-        IssuerAnswer unused = post(endpoint, Map.of("token", refresh, "token_type_hint", "refresh_token"));
+        try {
+            Answer response = exchange(endpoint, encoded(Map.of("token", refresh, "token_type_hint", "refresh_token")));
+            IssuerAnswer answer = new IssuerAnswer(this, parse(response.text()));
+            if (answer.has("error")) {
+                throw new StoreException(label() + " refuses (" + quote(errorIn(answer)) + ")");
+            }
+            if (response.status() / 100 != 2) {
+                throw new StoreException(label() + " answers " + response.status());
+            }
+        } catch (IOException e) {
+            throw new StoreUnavailableException(unreachable(e), e);
+        }
     }
 }

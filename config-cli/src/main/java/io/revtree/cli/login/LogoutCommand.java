@@ -53,7 +53,7 @@ public final class LogoutCommand extends ServerLoginCommand {
             }
         } catch (StoreException e) {
             note("the login is not revoked, so end the session at its issuer: "
-                    + Text.plain(String.valueOf(e.getMessage()).split("; ", 2)[0]));
+                    + Text.plain(String.valueOf(e.getMessage())));
         }
     }
 }

@@ -4,15 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.revtree.server.Issuer;
-import io.revtree.service.net.HttpsProxy;
+import io.revtree.service.net.BoundedHttp;
+import io.revtree.service.net.BoundedHttp.Answer;
 import io.revtree.store.InvalidStoreUrlException;
-import io.revtree.store.StoreUrl;
-import io.revtree.store.TlsSettings;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -23,10 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,13 +30,10 @@ import org.jspecify.annotations.Nullable;
 record IssuerHttp(Issuer issuer) {
 
     private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int BYTES_MAX = 1 << 20;
     private static final int DESCRIPTION_CHARS_MAX = 300;
     private static final List<String> CREDENTIALS = List.of("code", "code_verifier", "refresh_token", "client_secret");
     private static final Pattern ERROR_CODE = Pattern.compile("[a-z_]{1,64}");
     private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]+");
-
-    private record Answer(int status, String text) {}
 
     /** Thrown when the token endpoint refuses a form. The message is for logs, and has no credential. */
     static final class GrantRefusedException extends RuntimeException {
@@ -81,7 +72,7 @@ record IssuerHttp(Issuer issuer) {
         Map<String, String> withSecret = new HashMap<>(form);
         withSecret.put("client_secret", secret);
         Answer answer = exchange(address, withSecret, null);
-        if (answer.status == 401 || "invalid_client".equals(membersOf(answer).get("error"))) {
+        if (answer.status() == 401 || "invalid_client".equals(membersOf(answer).get("error"))) {
             // Some issuers bind a client to one of the two methods, and discovery does not tell which.
             String pair =
                     URLEncoder.encode(String.valueOf(issuer.client()), UTF_8) + ":" + URLEncoder.encode(secret, UTF_8);
@@ -92,10 +83,12 @@ record IssuerHttp(Issuer issuer) {
 
     private Map<String, Object> tokens(URI address, Answer answer, Map<String, String> sent) {
         Map<String, Object> members = membersOf(answer);
-        if (answer.status != 400 && answer.status != 401 && !(answer.status == 403 && members.containsKey("error"))) {
+        if (answer.status() != 400
+                && answer.status() != 401
+                && !(answer.status() == 403 && members.containsKey("error"))) {
             return json(address, answer);
         }
-        String code = members.isEmpty() ? "the status " + answer.status : errorCode(members.get("error"));
+        String code = members.isEmpty() ? "the status " + answer.status() : errorCode(members.get("error"));
         String words = Objects.toString(members.get("error_description"), "");
         for (String field : CREDENTIALS) {
             String credential = sent.getOrDefault(field, "");
@@ -130,53 +123,22 @@ record IssuerHttp(Issuer issuer) {
 
     private static Map<String, Object> membersOf(Answer answer) {
         try {
-            return Objects.requireNonNullElse(JSONObjectUtils.parse(answer.text), Map.of());
+            return Objects.requireNonNullElse(JSONObjectUtils.parse(answer.text()), Map.of());
         } catch (ParseException e) {
             return Map.of();
         }
     }
 
     private Answer exchange(URI address, @Nullable Map<String, String> form, @Nullable String authorization) {
+        Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json, application/jwk-set+json"));
+        if (authorization != null) {
+            headers.put("Authorization", authorization);
+        }
         try {
-            HttpURLConnection connection =
-                    HttpsProxy.ofProcess().connect(address, opened -> prepare(opened, form != null, authorization));
-            try {
-                if (form != null) {
-                    try (OutputStream out = connection.getOutputStream()) {
-                        out.write(encode(form).getBytes(UTF_8));
-                    }
-                }
-                int status = connection.getResponseCode();
-                try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-                    return new Answer(status, in == null ? "" : text(in));
-                }
-            } finally {
-                connection.disconnect();
-            }
+            return new BoundedHttp(TIMEOUT_MILLIS, TIMEOUT_MILLIS, Objects.toString(issuer.caFile(), null))
+                    .send(address, form == null ? null : encode(form), headers);
         } catch (IOException | InvalidStoreUrlException e) {
             throw new IssuerFault(address + ": " + e, e);
-        }
-    }
-
-    private void prepare(HttpURLConnection connection, boolean hasForm, @Nullable String authorization)
-            throws IOException {
-        if (hasForm) {
-            connection.setRequestMethod("POST");
-            connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-            connection.setDoOutput(true);
-        }
-        if (authorization != null) {
-            connection.setRequestProperty("Authorization", authorization);
-        }
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        connection.setInstanceFollowRedirects(false);
-        connection.setUseCaches(false);
-        connection.setRequestProperty("Accept", "application/json, application/jwk-set+json");
-        Path authorities = issuer.caFile();
-        if (authorities != null && connection instanceof HttpsURLConnection tls) {
-            StoreUrl files = StoreUrl.parse("https://localhost?ca=" + StoreUrl.encode(authorities.toString()));
-            tls.setSSLSocketFactory(TlsSettings.of(files).context().getSocketFactory());
         }
     }
 
@@ -200,30 +162,17 @@ record IssuerHttp(Issuer issuer) {
 
     private static String text(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return text(in);
+            return BoundedHttp.text(in, TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new IssuerFault(file + " cannot be read: " + e, e);
         }
     }
 
-    private static String text(InputStream in) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        byte[] part = new byte[8_192];
-        for (int count = in.read(part); count >= 0; count = in.read(part)) {
-            all.write(part, 0, count);
-            if (all.size() > BYTES_MAX || System.nanoTime() - deadline > 0) {
-                throw new IOException("the content is larger than 1 MiB, or arrives too slowly");
-            }
-        }
-        return all.toString(UTF_8);
-    }
-
     private static Map<String, Object> json(URI address, Answer answer) {
-        if (answer.status != 200) {
-            throw new IssuerFault(address + " answers with the status " + answer.status);
+        if (answer.status() != 200) {
+            throw new IssuerFault(address + " answers with the status " + answer.status());
         }
-        return parse(address, answer.text);
+        return parse(address, answer.text());
     }
 
     private static Map<String, Object> parse(Object place, String text) {
