@@ -35,7 +35,7 @@ class TroubleshootingTest {
 
     /** The sources of the messages that need a second process, a browser, a public address, or another class path. */
     private static final List<String> SOURCES_OF_UNPROVOKED = List.of(
-            "store-rocksdb/src/main/java/io/revtree/store/rocksdb/Faults.java",
+            "store-rocksdb/src/main/java/io/revtree/store/rocksdb/RocksDbFaults.java",
             "config-server/src/main/java/io/revtree/server/RevtreeServer.java",
             "config-server/src/main/java/io/revtree/server/http/SiteGuard.java",
             "config-persistence-api/src/main/java/io/revtree/store/KvStores.java",

@@ -99,9 +99,9 @@ final class UnfitJsonException extends RuntimeException {
     }
 
     /** Adds the place of a message that is a part of its text, as in {@code $.edits[0].value}. */
-    UnfitJsonException below(String message) {
-        place = message.substring(1) + place;
-        unquotedPlace = message.substring(1) + unquotedPlace;
+    UnfitJsonException below(String outer) {
+        place = outer.substring(1) + place;
+        unquotedPlace = outer.substring(1) + unquotedPlace;
         return this;
     }
 
