@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param drift the differences that stay, as changes from the files to the tree: {@code before} is the node in the files, and
  *     {@code after} that in the tree. Nodes at or below {@code removals}, and those with conflicts, are left out
  * @param removals the paths of the nodes whose files are gone, and that stay because the options do not remove them
- * @param emptyPatterns the patterns without any file, whose nodes are removed only with {@link ApplyOptions#allowsEmpty}; only
+ * @param emptyPatterns the patterns without any file, whose nodes are removed only with {@link ApplyOptions#allowsEmpty allow_empty}; only
  *     those that have nodes among {@code removals}
  * @param alreadyApplied the commit by which this folder has made the expected change before; otherwise null
  * @param isEdited whether the files differ from the base, so that an export would overwrite edits; also true if the base is uncertain

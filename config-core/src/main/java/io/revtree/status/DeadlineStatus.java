@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param author its author
  * @param subject the first line of its message, at most 200 characters
  * @param state how far it is
- * @param deadline when it is taken back, by the clock of the process that made it
+ * @param deadline when it is taken back, by the clock of the process that made it; count down from {@code left} instead
  * @param left the time until the deadline as the answering process counts it; zero if it is over or the commit is decided
  * @param reconciler the reconciler that confirms it; null for none
  * @param reason why it was decided, such as {@code confirmed by anna} or {@code not confirmed within 10m}; null while it waits

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param pattern the pattern of its targets
  * @param branch the branch that it follows
  * @param commit the commit with which the targets were compared; null if there is a problem
- * @param targets the number of targets, also removed ones whose call has not succeeded yet
+ * @param targets the number of targets, also removed ones whose call has not succeeded yet: the sum of the applied, due and
+ *     drifted ones
  * @param due the number of targets that need a call, also running and failing ones
  * @param failing the number of due targets whose last call failed
  * @param drifted the number of targets with reported drift, which are not due

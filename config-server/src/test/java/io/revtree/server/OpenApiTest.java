@@ -282,18 +282,24 @@ class OpenApiTest {
         Proposals proposals = new RootService(network.root, false).as("ben").proposals();
         long id = proposals.propose("lab", null, "Move olt-02", null).id();
         String change = String.valueOf(proposals.review(id, 0).change().changeId());
-        String description = operation.description.toString().replace("CHANGE", change);
-        return new Operation(
-                operation.path,
-                operation.method,
-                JsonParser.parseString(description).getAsJsonObject());
+        return withExpectedChange(operation, change);
+    }
+
+    /** Adds the example that the document cannot have: the id of the change to approve. */
+    private static Operation withExpectedChange(Operation operation, String change) {
+        Operation copy = new Operation(operation.path, operation.method, operation.description.deepCopy());
+        copy.parameters("query").stream()
+                .filter(parameter -> parameter.get("name").getAsString().equals("expect") && parameter.has("required"))
+                .forEach(parameter -> parameter.addProperty("example", change));
+        return copy;
     }
 
     @ParameterizedTest
     @MethodSource("operationsWithParameters")
     @Tag("ci")
     void theServerKnowsTheParametersOfAnOperationAndNoOther(Operation operation) {
-        HttpResponse<String> refused = network.send(operation.example(network, "nonsense=1"));
+        HttpResponse<String> refused =
+                network.send(withExpectedChange(operation, "0".repeat(64)).example(network, "nonsense=1"));
 
         assertThat(refused.statusCode()).as(refused.body()).isEqualTo(400);
         String known = ServedNetwork.json(refused)

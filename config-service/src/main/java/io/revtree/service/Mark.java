@@ -27,7 +27,7 @@ public record Mark(
     /**
      * The target of a mark.
      *
-     * @param path the path of its node
+     * @param path the path of the target that the place is or lies in; a mark above the targets has none
      * @param state whether it is applied, and why not
      * @param error the error of its last call, or the description of drift; null for none
      */

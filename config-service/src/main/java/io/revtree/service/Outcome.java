@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param violationCount the number of all violations
  * @param changeId the id of the change of a dry run; null for other writes, and while there are conflicts
  * @param undone the commit that an undo takes back; null for other writes
- * @param result the node that {@link WriteOptions#result()} names, as a dry run would leave it; null if it would be absent
+ * @param result the node that {@link WriteOptions#result() the option result} names, as a dry run would leave it; null if it would be absent
  * @param deadline the state of the commit's {@link WriteOptions#deadline() deadline}; null if the commit does not wait for a confirmation
  * @param proposal the proposal that the write has opened or landed; null for other writes
  * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks undo a part of this write

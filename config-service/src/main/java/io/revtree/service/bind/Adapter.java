@@ -3,7 +3,7 @@ package io.revtree.service.bind;
 /** A named treatment of a member. Most of those for answers preserve a released spelling. */
 public enum Adapter {
 
-    /** The parameter must be given, and must not be empty. */
+    /** The parameter must be given, and must not be empty. For a list, the operation checks that itself. */
     REQUIRED,
     /** The parameter is the size of a page: 1 to 1,000, by default 100. */
     PAGE_LIMIT,

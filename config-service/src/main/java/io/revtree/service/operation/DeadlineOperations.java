@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The operations on commits that wait for a confirmation. */
 public interface DeadlineOperations {
 
-    /** Lists the commits that were made with a deadline and have not ended, on all branches. */
+    /** Lists the commits that wait for a confirmation. The list has the commits of all branches and authors. */
     @Served(rpc = "ListUnconfirmed", method = "GET", path = "/v1/unconfirmed", role = READ)
     record ListUnconfirmed() implements Operation<UnconfirmedList> {
         @Override
@@ -34,21 +34,21 @@ public interface DeadlineOperations {
      * The commits that have not ended.
      *
      * @param items the commits, the earliest deadline first
-     * @param takenBack at most five commits that were rolled back within the last day, the latest first
+     * @param takenBack the last five rollbacks of commits whose deadlines are less than a day old, the latest first
      */
     record UnconfirmedList(@Bind(field = "commits") List<ListedDeadline> items, List<DeadlineStatus> takenBack) {}
 
     /**
      * A commit that has not ended.
      *
-     * @param mayDecide whether the caller may confirm it, or roll it back
+     * @param mayDecide whether the caller may confirm it, or roll it back; only in the items of {@code /v1/unconfirmed}
      */
     record ListedDeadline(
             @Bind(INLINE) DeadlineStatus status,
             @Bind({ADDED, NO_PROTO}) boolean mayDecide) {}
 
     /**
-     * Returns the state of a commit with a deadline, also after it has ended.
+     * Returns the state of a commit with a deadline, also after it has ended. The outcomes of the last 100 such commits are remembered.
      *
      * @param rev the commit; by default the caller's only waiting one
      */
@@ -61,7 +61,7 @@ public interface DeadlineOperations {
     }
 
     /**
-     * Lets a waiting commit stay.
+     * Lets a waiting commit stay. The answer is 409 if the commit is rolled back. Confirming again does nothing.
      *
      * @param rev the commit; by default the caller's only waiting one
      */
@@ -74,10 +74,11 @@ public interface DeadlineOperations {
     }
 
     /**
-     * Moves a deadline, to at most a day after its commit.
+     * Moves a deadline, to at most a day after its commit. The answer is 409 if the commit is decided, or if its deadline is that late
+     * already.
      *
      * @param rev the commit; by default the caller's only waiting one
-     * @param by the time to add
+     * @param by the time to add, such as {@code 10m}
      */
     @Served(rpc = "Extend", method = "POST", path = "/v1/extend", role = WRITE)
     record Extend(@Nullable String rev, @Bind(REQUIRED) Duration by) implements Operation<DeadlineStatus> {
@@ -88,7 +89,7 @@ public interface DeadlineOperations {
     }
 
     /**
-     * Rolls a waiting commit back.
+     * Rolls a waiting commit back. The answer is 409 if the commit is confirmed, and 422 if a hook vetoes. A second rollback does nothing.
      *
      * @param rev the commit; by default the caller's only waiting one
      */

@@ -9,7 +9,8 @@ import io.revtree.service.Page;
 import io.revtree.service.bind.Bind;
 
 /**
- * The answer to the plan of a folder, or to its application.
+ * The answer to the plan of a folder, or to its application. It has at most as many items in {@code drift} and in {@code removals} as the
+ * parameter {@code changes} says.
  *
  * @param driftCount the number of all differences that stay
  * @param removalCount the number of all nodes that stay although their files are gone

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * {@link OperationType#all} lists. Its components are its parameters, and those of its answer are the members, by the rule of
  * {@link io.revtree.service.bind.RecordType}. Besides that record, a new operation needs only its {@code rpc} in {@code tree.proto}.
  *
+ * <p>The Javadoc of these records is also their text in {@code openapi.json}. For a parameter, the code after "such as" becomes its example,
+ * and a cited constant {@code …_MAX} its greatest length. Without a text, it has that of the document's shared parameter of its name.
+ *
  * @param <A> the record of the answer
  */
 public interface Operation<A extends Record> {

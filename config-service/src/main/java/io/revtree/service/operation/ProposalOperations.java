@@ -47,12 +47,13 @@ public interface ProposalOperations {
     record ProposalList(List<Proposal> proposals) {}
 
     /**
-     * Asks for a branch to be merged after a review.
+     * Asks for a branch to be merged after a review. A deadline begins when the proposal lands.
      *
-     * @param branch the branch that has the change
+     * @param branch the branch that has the change, such as {@code lab}
      * @param into the branch that shall get it; by default the served one
-     * @param confirmWithin the deadline with which the proposal lands
-     * @param confirmWhenApplied the reconciler that confirms the landing by applying it
+     * @param title the purpose of the change, such as {@code Move olt-02 to VLAN 20}
+     * @param confirmWithin the deadline with which the proposal lands, from {@code 1s} to {@code 24h}
+     * @param confirmWhenApplied only with a deadline: the reconciler that confirms the landing by applying it
      */
     @Served(rpc = "Propose", method = "POST", path = "/v1/proposals", role = WRITE)
     record Propose(
@@ -79,7 +80,7 @@ public interface ProposalOperations {
      *
      * @param offset the number of changes to skip
      * @param group the position of the group whose changes are shown
-     * @param summary whether the answer has one page of the groups
+     * @param summary whether the answer has one page of the groups, for a review of up to {@value ChangeSummary#CHANGES_MAX} changes
      * @param groupOffset the number of groups to skip
      */
     @Served(rpc = "GetProposal", method = "GET", path = "/v1/proposals/{id}", role = READ)
@@ -118,7 +119,7 @@ public interface ProposalOperations {
     }
 
     /**
-     * A review.
+     * A proposal with its change and its approvals.
      *
      * @param summary the groups of its changes; null unless they were asked for, and if the changes are too many
      */
@@ -127,9 +128,9 @@ public interface ProposalOperations {
             @Bind(NO_PROTO) @Nullable Summary summary) {}
 
     /**
-     * Approves one change of a proposal.
+     * Approves one change of a proposal. The answer is 409 with the present change if that is not the expected one.
      *
-     * @param expect the id of the change that the approver has seen
+     * @param expect the {@code change_id} that the approver has seen
      */
     @Served(rpc = "ApproveProposal", method = "POST", path = "/v1/proposals/{id}/approve", role = WRITE)
     record ApproveProposal(
@@ -142,7 +143,11 @@ public interface ProposalOperations {
         }
     }
 
-    /** Ends a proposal without landing it. */
+    /**
+     * Ends a proposal without landing it. Its proposer, an approver or an admin may do so.
+     *
+     * @param reason why it shall not land
+     */
     @Served(rpc = "RejectProposal", method = "POST", path = "/v1/proposals/{id}/reject", role = WRITE)
     record RejectProposal(@Bind(REQUIRED) long id, @Nullable String reason) implements Operation<Proposal> {
         @Override
@@ -152,9 +157,10 @@ public interface ProposalOperations {
     }
 
     /**
-     * Makes the merge commit of a proposal. Landing again changes nothing.
+     * Makes the merge commit of a proposal. The commit has the deadline of the proposal. Landing again answers {@code unchanged}.
      *
-     * @param expect the id of the only change that may land; by default any that has its approvals
+     * @param expect the id of the only change that may land; by default any that has its approvals. For another change, the answer is 409
+     *     with that change
      */
     @Served(rpc = "LandProposal", method = "POST", path = "/v1/proposals/{id}/land", role = WRITE)
     record LandProposal(

@@ -37,8 +37,9 @@ public interface ReconcilerOperations {
     /**
      * Returns the status of each reconciler.
      *
-     * @param path adds the marks of this path, which the caller knows to exist
-     * @param child adds the marks of at most 200 children of the path, each as the last segment of its own
+     * @param path adds the marks of a path that the caller knows to exist, such as {@code /devices}
+     * @param child adds the marks of at most {@value Marks#CHILDREN_MAX} children of the path, each as the last segment of its own, such
+     *     as {@code olt-01}
      */
     @Served(rpc = "ListReconcilers", method = "GET", path = "/v1/reconcilers", role = READ)
     record ListReconcilers(@Nullable String path, List<String> child) implements Operation<ReconcilerList> {
@@ -58,7 +59,7 @@ public interface ReconcilerOperations {
     }
 
     /**
-     * All reconcilers.
+     * All reconcilers, in the order of their names.
      *
      * @param now the time of the server, from which a client counts ages
      */
@@ -152,10 +153,11 @@ public interface ReconcilerOperations {
     /**
      * Returns how far commits have arrived at the targets of a reconciler.
      *
-     * @param rev 1 to 100 revisions
+     * @param rev 1 to {@value #REVISIONS_MAX} revisions, such as {@code main}
      */
     @Served(rpc = "ListArrivals", method = "GET", path = "/v1/reconcilers/{name}/arrivals", role = READ)
-    record ListArrivals(@Bind(REQUIRED) String name, List<String> rev) implements Operation<ArrivalList> {
+    record ListArrivals(
+            @Bind(REQUIRED) String name, @Bind(REQUIRED) List<String> rev) implements Operation<ArrivalList> {
 
         public static final int REVISIONS_MAX = 100;
 
@@ -181,7 +183,7 @@ public interface ReconcilerOperations {
     /**
      * Makes targets due at once.
      *
-     * @param path a target or a node above targets; applied ones are called again too
+     * @param path a target or a node above targets, such as {@code /devices/olt-01}; applied ones are called again too
      * @param all instead of a path: all targets that have failed or drifted
      */
     @Served(rpc = "RetryTargets", method = "POST", path = "/v1/reconcilers/{name}/retry", role = WRITE)
@@ -200,7 +202,7 @@ public interface ReconcilerOperations {
     /** The number of targets that have become due. */
     record RetryCount(long retried) {}
 
-    /** Stops new calls of a reconciler, in the name of the caller. */
+    /** Stops new calls of a reconciler, in the name of the caller. Open calls go on. */
     @Served(rpc = "PauseReconciler", method = "POST", path = "/v1/reconcilers/{name}/pause", role = ADMIN)
     record PauseReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
         @Override
@@ -220,7 +222,7 @@ public interface ReconcilerOperations {
         }
     }
 
-    /** Deletes the records of a reconciler of which no instance is running. */
+    /** Deletes the records of a reconciler. The answer is 409 while an instance is running. */
     @Served(rpc = "ForgetReconciler", method = "DELETE", path = "/v1/reconcilers/{name}", role = ADMIN)
     record ForgetReconciler(@Bind(REQUIRED) String name) implements Operation<Operation.NoContent> {
         @Override

@@ -36,8 +36,9 @@ public interface TreeOperations {
     /**
      * Returns one page of the nodes that match a pattern, in the order of their paths.
      *
-     * @param where fields and their values, such as {@code vlan=7}; all must be true
-     * @param at the revision to read; by default the newest commit
+     * @param pattern the pattern of the paths, such as {@code /devices/*}
+     * @param where fields and their values, as in {@code vlan=7}; all must be true
+     * @param at the revision: a commit, tag or branch, or as in {@code main~2}; by default the newest commit
      * @param after the path after which the page begins
      * @param dryRun whether the search is only checked, and finds nothing
      */
@@ -76,11 +77,13 @@ public interface TreeOperations {
             implements NextPage.Paged {}
 
     /**
-     * Returns one part of the search for a text in keys and values.
+     * Returns one part of the search for a text in keys and values. One request searches at most 10,000 nodes or 2 MiB. Its answer can be
+     * short or empty and still have {@code next}.
      *
-     * @param text a part of a key or value, in upper or lower case
+     * @param text a part of a key or value, in upper or lower case, such as {@code olt}. It has at most {@value TextSearch#TEXT_MAX}
+     *     characters, none of which is special
      * @param path the path to search, with everything below it
-     * @param at the revision to read; by default the newest commit
+     * @param at the revision: a commit, tag or branch, or as in {@code main~2}; by default the newest commit
      * @param after the path after which the part begins
      */
     @Served(rpc = "Search", method = "GET", path = "/v1/search", role = READ)
@@ -112,13 +115,15 @@ public interface TreeOperations {
             @Nullable NextPage next) implements NextPage.Paged {}
 
     /**
-     * Counts the commits by which revisions are ahead of a base and behind it.
+     * Counts the commits by which revisions are ahead of a base and behind it. Each count reads at most {@value Divergence#COUNTED_MAX}
+     * commits. A number that is not exact is a lower bound.
      *
-     * @param rev 1 to 50 revisions
+     * @param rev 1 to {@value #REVISIONS_MAX} revisions, such as {@code main}
      * @param base the revision to compare with; by default the served branch
      */
     @Served(rpc = "GetDivergence", method = "GET", path = "/v1/divergence", role = READ)
-    record GetDivergence(List<String> rev, @Nullable String base) implements Operation<DivergenceList> {
+    record GetDivergence(
+            @Bind(REQUIRED) List<String> rev, @Nullable String base) implements Operation<DivergenceList> {
 
         private static final int REVISIONS_MAX = 50;
 
@@ -142,16 +147,20 @@ public interface TreeOperations {
     record ListedDivergence(String rev, @Bind(INLINE) Divergence divergence) {}
 
     /**
-     * Keeps a commit from prunes, as the base of a folder that was exported from it.
+     * Keeps a commit from prunes, as the base of a folder that was exported from it. It is kept until the folder is applied or exported
+     * again.
      *
-     * @param name the name of the folder
-     * @param rev the exported commit
-     * @param pattern the patterns of the export; the caller needs the right to write all that they cover
-     * @param previousPattern the patterns that the folder had before, if they have changed
+     * @param name the name of the folder, such as {@code config}
+     * @param rev the exported commit, such as {@code main}
+     * @param pattern the patterns of the export, such as {@code /devices/*}; the caller needs the right to write all that they cover
+     * @param previousPattern the patterns that the folder had before, such as {@code /devices/*}, if they have changed
      */
     @Served(rpc = "KeepExport", method = "POST", path = "/v1/exports", role = WRITE, ignoresBody = true)
     record KeepExport(
-            @Bind(REQUIRED) String name, @Bind(REQUIRED) String rev, List<String> pattern, List<String> previousPattern)
+            @Bind(REQUIRED) String name,
+            @Bind(REQUIRED) String rev,
+            @Bind(REQUIRED) List<String> pattern,
+            List<String> previousPattern)
             implements Operation<KeptExport> {
         @Override
         public KeptExport run(Context call) {
@@ -169,8 +178,9 @@ public interface TreeOperations {
     /**
      * Returns the caller's rights at a path and its children, so that a client offers only what may be done.
      *
-     * @param branch the branch; by default the served one
-     * @param child at most 200 children of the path, each as the last segment of its own
+     * @param path the path, which need not exist
+     * @param branch the branch, which need not exist; by default the served one
+     * @param child at most {@value #CHILDREN_MAX} children of the path, each as the last segment of its own
      */
     @Served(rpc = "GetRights", method = "GET", path = "/v1/rights", role = READ)
     record GetRights(
@@ -202,7 +212,7 @@ public interface TreeOperations {
     }
 
     /**
-     * The rights of a caller on a branch.
+     * The rights of a caller on a branch. They follow from the rules and the schema, never from the content of the tree.
      *
      * @param mayWriteBranch whether it may change anything there
      * @param mayManageBranch whether it may create and delete the branch

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reconcilers the reconcilers that lose or gain targets
  * @param groupCount the number of all groups
- * @param groups at most 100 groups, the most harmful kind first
+ * @param groups at most {@value #GROUPS_MAX} groups, in the order of their kinds, the most harmful first; each change is in one group
  */
 public record Summary(
         int removed,
