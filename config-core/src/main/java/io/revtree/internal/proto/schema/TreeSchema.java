@@ -154,7 +154,11 @@ public final class TreeSchema {
                 : schema;
     }
 
-    /** @param options makes the options of the schema from those that the files state */
+    /**
+     * Compiles a schema without checking its secrets.
+     *
+     * @param options makes the options of the schema from those that the files state
+     */
     public static TreeSchema compile(
             Message prototype,
             Declarations declarations,

@@ -17,7 +17,11 @@ public final class ContainerIds {
 
     private final Map<Level, BlobId> ids = new ConcurrentHashMap<>();
 
-    /** @param depth how many levels below each child count; -1 for all */
+    /**
+     * Returns the hash of the children of a container.
+     *
+     * @param depth how many levels below each child count; -1 for all
+     */
     public BlobId of(Container container, int depth) {
         BlobId whole = ContentId.of(container, -1);
         if (depth < 0) {

@@ -19,12 +19,20 @@ public final class ContentId {
 
     private ContentId() {}
 
-    /** @param depth how many levels of children count; -1 for all */
+    /**
+     * Returns the hash of a node.
+     *
+     * @param depth how many levels of children count; -1 for all
+     */
     public static BlobId of(Node node, int depth) {
         return cut(node, depth).hash().id();
     }
 
-    /** @param depth how many levels below each child count; -1 for all */
+    /**
+     * Returns the hash of the children of a container.
+     *
+     * @param depth how many levels below each child count; -1 for all
+     */
     public static BlobId of(Container container, int depth) {
         Container hashed = cut(container, depth).hash();
         if (hashed.isEmpty()) {
