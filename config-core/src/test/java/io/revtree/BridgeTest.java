@@ -95,6 +95,7 @@ class BridgeTest {
                                         source.find("\\((\\w+)\\)\\s+\\w"), source.find("instanceof (\\w+)"))
                                 .filter(implementations::contains)
                                 .map(type -> source + " casts to " + type)))
-                .isEmpty();
+                .as("only a released method that takes a handle back from its caller needs one")
+                .containsExactly("BranchWatchers of config-core casts to ListenerRegistration");
     }
 }
