@@ -1,17 +1,13 @@
 package io.revtree.cli.read;
 
-import com.google.gson.stream.JsonWriter;
-import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.TreeState;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.text.Text;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,7 +39,7 @@ public final class CheckCommand extends ReadCommand {
         state.checkRules(violation -> {
             count++;
             if (isJson) {
-                out.line(json(violation));
+                out.line(JsonLine.whole(line -> TreeJson.PLAIN.value(line, violation)));
             } else {
                 lines.print(violation);
             }
@@ -53,15 +49,5 @@ public final class CheckCommand extends ReadCommand {
             throw new CommandFault(Text.count(count, "violation", "violations"));
         }
         note("no violations");
-    }
-
-    private static String json(Violation violation) {
-        StringWriter text = new StringWriter();
-        try (JsonWriter line = new JsonWriter(text)) {
-            TreeJson.PLAIN.value(line, violation);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // a StringWriter does not throw
-        }
-        return text.toString();
     }
 }
