@@ -78,7 +78,7 @@ public interface TreeOperations {
 
     /**
      * Returns one part of the search for a text in keys and values. One request searches at most 10,000 nodes or 2 MiB. Its answer can be
-     * short or empty and still have {@code next}.
+     * short or empty and still have a next part.
      *
      * @param text a part of a key or value, in upper or lower case, such as {@code olt}. It has at most {@value TextSearch#TEXT_MAX}
      *     characters, none of which is special
