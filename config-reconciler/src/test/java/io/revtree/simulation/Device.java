@@ -3,6 +3,7 @@ package io.revtree.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,12 +119,18 @@ final class Device {
      * Returns whether the removal of another device has just ended, and this one was added after that one's last state.
      *
      * @param added the last commit that added the node of this device, which may have had no removal before
+     * @param lacksOther whether a commit lacks the node of the other device
      */
-    boolean hasOvertaken(Device other, int added) {
+    boolean hasOvertaken(Device other, int added, IntPredicate lacksOther) {
         int lastState = -1;
         for (Call call : other.calls) {
             if (!call.configuration.equals(Network.BLANK)) {
-                lastState = call.commit;
+                // Until a node that is back has had a success, its removal gets the state from before it left.
+                if (call.counts
+                        || lastState < 0
+                        || IntStream.range(lastState, call.commit).noneMatch(lacksOther)) {
+                    lastState = call.commit;
+                }
             } else if (other != this
                     && call.ended != Long.MAX_VALUE
                     && !isRecorded(call)

@@ -101,11 +101,16 @@ final class Model {
                 device.allowRepeat(false);
             } else if (scheduler.now() < Math.max(doubtfulUntil, retries.getOrDefault(device.path(), 0L))
                     || device.hasUnrecordedLateCall()
-                    || devices.stream().anyMatch(other -> device.hasOvertaken(other, lastAddition(device)))) {
+                    || devices.stream().anyMatch(other -> hasOvertaken(device, other))) {
                 device.allowRepeat(true);
             }
             checkStatus(device);
         }
+    }
+
+    private boolean hasOvertaken(Device device, Device other) {
+        return device.hasOvertaken(
+                other, lastAddition(device), commit -> wanted(other, commit).equals(Network.BLANK));
     }
 
     private int lastAddition(Device device) {
