@@ -162,8 +162,9 @@ class AccessPropertyTest {
                     || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, rules);
         }
         if (!mayDiffer) {
-            assertThat(AllowedDifferences.comparable(request, answers.get(0)))
-                    .isEqualTo(AllowedDifferences.comparable(request, answers.get(1)));
+            assertThat(twins.get(0).withoutOwnCiphertexts(AllowedDifferences.comparable(request, answers.get(0))))
+                    .isEqualTo(
+                            twins.get(1).withoutOwnCiphertexts(AllowedDifferences.comparable(request, answers.get(1))));
         }
         if (line.kind() == RequestLine.Kind.ADMIN) {
             assertThat(answers).allMatch(Answer::isRefusal);

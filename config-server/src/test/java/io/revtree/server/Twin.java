@@ -20,9 +20,11 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -47,6 +49,7 @@ final class Twin implements AutoCloseable {
             .preservingProtoFieldNames()
             .omittingInsignificantWhitespace();
 
+    private static final Pattern SEALED = Pattern.compile("(revtree:sealed:\\w+:\\w+:\\d+:)[\\w-]+");
     private static final Pattern NAME = Pattern.compile("<(commit|transaction|change|code)-?(\\d*)>");
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{8,64}\\b");
 
@@ -91,6 +94,9 @@ final class Twin implements AutoCloseable {
             return this;
         }
     }
+
+    /** The sealed texts that the test has written. */
+    final Set<String> commonSecrets = new HashSet<>();
 
     Twin(Keyring keys) {
         this.keys = keys;
@@ -198,6 +204,11 @@ final class Twin implements AutoCloseable {
         noteCommits();
         state = null;
         return new TwinClient.Answer(answer.status(), withNames(answer.text()));
+    }
+
+    /** Returns an answer without the random part of each secret that this server has sealed itself, as it does for a move. */
+    String withoutOwnCiphertexts(String answer) {
+        return SEALED.matcher(answer).replaceAll(found -> commonSecrets.contains(found.group()) ? "$0" : "$1");
     }
 
     private String withIds(String text, RequestLine request) {

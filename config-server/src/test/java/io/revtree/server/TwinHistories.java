@@ -257,7 +257,9 @@ final class TwinHistories {
             if (hasNewSchema && random.nextBoolean()) {
                 // Sealing is random, so both trees get the same sealed text.
                 ByteString plain = ByteString.copyFromUtf8((rules.mayReveal(node) ? "secret" : MARKER) + counter);
-                set(own, "password", twins.get(0).root().head().seal(node, "password", plain));
+                String sealed = twins.get(0).root().head().seal(node, "password", plain);
+                twins.forEach(twin -> twin.commonSecrets.add(sealed));
+                set(own, "password", sealed);
             }
         }
         return own.build();
