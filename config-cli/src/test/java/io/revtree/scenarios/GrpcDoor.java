@@ -30,6 +30,7 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.revtree.scenarios.Door.Kind;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.GetSchemaResponse;
 import java.io.UncheckedIOException;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * The service of {@code tree.proto}, by the client of grpc-java. Messages are written and read as JSON, with the types that the
  * server has named for the revision of a call, as grpcurl does it.
  */
-final class GrpcDoor implements Door {
+final class GrpcDoor implements ApiDoor {
 
     private static final Descriptors.ServiceDescriptor TREE =
             TreeProtos.getDescriptor().findServiceByName("Tree");
@@ -321,6 +322,26 @@ final class GrpcDoor implements Door {
                         list(result, "changes").map(change -> Answers.event(result.getAsJsonObject("commit"), change)))
                 .limit(count)
                 .toList();
+    }
+
+    @Override
+    public JsonObject ask(String rpc, String route, String parameters) {
+        return call(rpc, JsonParser.parseString(parameters), "main");
+    }
+
+    @Override
+    public JsonObject sendFolder(String rpc, JsonObject folder, String type, String parameters) {
+        JsonObject request = JsonParser.parseString(parameters).getAsJsonObject();
+        folder.deepCopy().asMap().forEach(request::add);
+        list(request, "files")
+                .forEach(file -> file.getAsJsonObject("value").addProperty("@type", "type.googleapis.com/" + type));
+        JsonObject answer = call(rpc, request, "main");
+        for (String nested : List.of("result", "commit")) {
+            if (answer.remove(nested) instanceof JsonObject members) {
+                members.asMap().forEach(answer::add);
+            }
+        }
+        return answer;
     }
 
     private Stream<JsonObject> pages(String method, Object request, String revision, String field) {

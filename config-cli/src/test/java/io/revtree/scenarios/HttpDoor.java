@@ -10,6 +10,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.revtree.scenarios.Door.Kind;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -18,6 +19,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param server the address of the server
  * @param token the token of the caller
  */
-record HttpDoor(URI server, String token) implements Door {
+record HttpDoor(URI server, String token) implements ApiDoor {
 
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -253,6 +255,27 @@ record HttpDoor(URI server, String token) implements Door {
                     .limit(count)
                     .toList();
         }
+    }
+
+    @Override
+    public JsonObject ask(String rpc, String route, String parameters) {
+        String[] parts = route.split(" ", 2);
+        return json(send(parts[0], parts[1] + queryOf(parameters)));
+    }
+
+    @Override
+    public JsonObject sendFolder(String rpc, JsonObject folder, String type, String parameters) {
+        return json(send("POST", "/v1/" + rpc.toLowerCase(Locale.ROOT) + queryOf(parameters), folder));
+    }
+
+    private static String queryOf(String parameters) {
+        StringBuilder all = new StringBuilder();
+        json(Stream.of(parameters)).asMap().forEach((name, given) -> {
+            for (JsonElement value : given.isJsonArray() ? given.getAsJsonArray() : List.of(given)) {
+                all.append(and(name, value.getAsString()));
+            }
+        });
+        return all.isEmpty() ? "" : query(all.toString());
     }
 
     private Stream<JsonObject> pages(String route, String parameters, String member) {

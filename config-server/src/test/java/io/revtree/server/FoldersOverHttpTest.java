@@ -3,10 +3,17 @@ package io.revtree.server;
 import static io.revtree.server.ServedNetwork.json;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import com.google.protobuf.Any;
+import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
+import io.revtree.examples.access.Device;
+import io.revtree.v1.TreeProtos;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,27 +46,6 @@ class FoldersOverHttpTest {
                 "{\"name\": \"config\", \"patterns\": [\"/devices/*\"], \"files\": [" + files + "]}");
     }
 
-    private JsonObject head() {
-        return json(network.get("/v1/state")).getAsJsonObject("commit");
-    }
-
-    @Test
-    void aPlanNeverCommitsAndItsChangeLandsOnce() {
-        JsonObject before = head();
-        JsonObject plan = json(post("plan?exact&dry_run=false", OLT));
-
-        assertThat(head()).isEqualTo(before);
-        assertThat(plan.get("outcome").getAsString()).isEqualTo("previewed");
-        assertThat(plan.get("removals")).hasToString("[\"/devices/olt-02\"]");
-
-        String apply =
-                "apply?exact&expect=" + plan.get("change_id").getAsString() + "&planned_at=" + before.get("sequence");
-        assertThat(post(apply, OLT.replace("9", "10")).statusCode()).isEqualTo(409);
-        JsonObject commit = json(post(apply, OLT));
-        assertThat(commit.get("id")).isEqualTo(head().get("id"));
-        assertThat(json(post(apply, OLT)).get("already_applied")).isEqualTo(commit.get("id"));
-    }
-
     @Test
     void filesThatDoNotFitAreRefused() {
         for (String files : new String[] {
@@ -78,6 +64,32 @@ class FoldersOverHttpTest {
             assertThat(refused.body()).doesNotContain("correct-horse");
         }
         assertThat(post("plan?planned_at=soon", OLT).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void grpcRefusesAPlainSecretAndAnotherTypeToo() {
+        Map<Message, String> faults = Map.of(
+                Device.newBuilder()
+                        .setId("olt-01")
+                        .setSnmpCommunity("correct-horse")
+                        .build(),
+                "snmp_community",
+                StringValue.of("correct-horse"),
+                "its path has a access.Device");
+        try (GrpcClient client = GrpcClient.of(network.server.uri())) {
+            faults.forEach((value, words) -> {
+                TreeProtos.ApplyRequest.Builder folder = TreeProtos.ApplyRequest.newBuilder()
+                        .setName("config")
+                        .addPatterns("/devices/*")
+                        .setExact(true);
+                folder.addFilesBuilder().setPath("/devices/olt-01").setValue(Any.pack(value));
+
+                assertThatThrownBy(() ->
+                                client.callWithBytes("Apply", folder.build().toByteArray()))
+                        .hasMessageContaining(words)
+                        .hasMessageNotContaining("correct-horse");
+            });
+        }
     }
 
     @Test

@@ -23,12 +23,9 @@ import io.revtree.v1.TreeProtos.Fault;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.ListRefsResponse;
 import io.revtree.v1.TreeProtos.MergeRequest;
-import io.revtree.v1.TreeProtos.RestoreRequest;
-import io.revtree.v1.TreeProtos.UndoRequest;
 import io.revtree.v1.TreeProtos.Violation;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -95,24 +92,6 @@ class GrpcHistoryTest {
     }
 
     @Test
-    void everyMethodThatCommitsExpects() {
-        commit(vlan(DEVICE, 8));
-        String other = "0".repeat(64);
-        Map<String, Message.Builder> requests = Map.of(
-                "Restore",
-                        RestoreRequest.newBuilder()
-                                .setPath(DEVICE)
-                                .setRev("main~1")
-                                .setExpect(other),
-                "Undo", UndoRequest.newBuilder().setPath(DEVICE).setExpect(other),
-                "Revert", MergeRequest.newBuilder().setRev("main").setExpect(other));
-
-        requests.forEach((method, request) ->
-                assertThatThrownBy(() -> write(method, request)).hasMessageContainingAll("ABORTED", other));
-        assertThat(vlan()).isEqualTo(8);
-    }
-
-    @Test
     void violationsAreInADryRunAndInTheDetailsOfARefusal() throws IOException {
         Violation expected = Violation.newBuilder()
                 .setPath(DEVICE)
@@ -130,18 +109,6 @@ class GrpcHistoryTest {
                 .containsOnly(List.of(expected));
         assertThat(List.of(shown.getViolationCount(), fault.getViolationCount()))
                 .containsOnly(1L);
-    }
-
-    @Test
-    void anUndoNamesTheCommitThatItTakesBack() {
-        String wrong = commit(vlan(DEVICE, 8));
-        commit(vlan("/devices/olt-02", 8));
-
-        assertThat(write("Undo", UndoRequest.newBuilder().setPath(DEVICE))
-                        .getUndone()
-                        .getId())
-                .isEqualTo(wrong);
-        assertThat(vlan()).isEqualTo(7);
     }
 
     @Test
@@ -201,19 +168,6 @@ class GrpcHistoryTest {
 
     private BlameResponse blame(BlameRequest.Builder request) {
         return client.call("Blame", request.setPath(DEVICE).build(), BlameResponse.getDefaultInstance());
-    }
-
-    @Test
-    void aListOfTagsHasTheFirstNamesThatBeginWithAText() {
-        List.of("a", "v1", "v2", "v3").forEach(network.root::tag);
-
-        ListRefsRequest some =
-                ListRefsRequest.newBuilder().setBegins("v").setLimit(2).build();
-
-        assertThat(client.call("ListTags", some, ListRefsResponse.getDefaultInstance())
-                        .getRefsList())
-                .map(ref -> ref.getName())
-                .containsExactly("v1", "v2");
     }
 
     @Test

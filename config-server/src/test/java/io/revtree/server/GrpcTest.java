@@ -32,7 +32,6 @@ import io.revtree.v1.TreeProtos.Item;
 import io.revtree.v1.TreeProtos.ListRequest;
 import io.revtree.v1.TreeProtos.ListResponse;
 import io.revtree.v1.TreeProtos.Node;
-import io.revtree.v1.TreeProtos.RestoreRequest;
 import io.revtree.v1.TreeProtos.WatchEvent;
 import io.revtree.v1.TreeProtos.WatchRequest;
 import java.io.IOException;
@@ -165,22 +164,6 @@ class GrpcTest {
                         .getItemsList())
                 .extracting(Item::getKey)
                 .containsExactly("olt-02");
-    }
-
-    @Test
-    void aRestoreWithABaseReplacesNothingThatTheClientHasNotRead() {
-        RestoreRequest.Builder restore = RestoreRequest.newBuilder()
-                .setPath(DEVICE)
-                .setRev(get(DEVICE, 0).getCommit())
-                .setBase(get(DEVICE, 0).getCommit());
-        commit(vlan(8));
-
-        assertThat(status(client, "Restore", restore.build())).isEqualTo(Status.Code.ABORTED);
-        assertThat(status(
-                        client,
-                        "Restore",
-                        restore.setBase(get(DEVICE, 0).getCommit()).build()))
-                .isEqualTo(Status.Code.OK);
     }
 
     @Test

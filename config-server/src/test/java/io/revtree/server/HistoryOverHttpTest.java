@@ -106,31 +106,6 @@ class HistoryOverHttpTest {
                 .isEqualTo(7);
     }
 
-    private String head() {
-        return network.root.refresh().commit().id().toString();
-    }
-
-    private int restore(String revision, String base) {
-        String url = "/v1/restore?path=/devices/olt-01&rev=" + revision + "&base=" + base;
-        return network.send("POST", url, "", "").statusCode();
-    }
-
-    @Test
-    void aRestoreWithABaseReplacesNothingThatTheClientHasNotRead() {
-        String first = head();
-        vlan(8);
-        String read = head();
-        vlan(9);
-
-        assertThat(restore(first, read)).isEqualTo(409);
-        String readAgain = head();
-        assertThat(network.patch("/v1/tree/devices/olt-02", "{\"vlan\": 2}").statusCode())
-                .isEqualTo(200);
-        assertThat(restore(first, readAgain)).isEqualTo(200);
-        assertThat(network.root.refresh().get("/devices/olt-01", Device.class).getVlan())
-                .isEqualTo(7);
-    }
-
     @Test
     void aCommitIsShownWhoseParentWasPruned() {
         vlan(8);
@@ -197,11 +172,9 @@ class HistoryOverHttpTest {
     }
 
     @Test
-    void aListOfTagsHasTheFirstNamesThatBeginWithAText() {
-        List.of("a", "v1", "v2", "v3").forEach(network.root::tag);
+    void onlyAListOfTagsTakesALimitOfOneOrMore() {
+        network.root.tag("v1");
 
-        assertThat(json(network.get("/v1/tags?begins=v&limit=2")).keySet()).containsExactly("v1", "v2");
-        assertThat(json(network.get("/v1/branches?begins=v")).keySet()).isEmpty();
         assertThat(network.get("/v1/tags?limit=0").statusCode()).isEqualTo(400);
         assertThat(network.get("/v1/tags/v1?limit=1").statusCode()).isEqualTo(400);
     }

@@ -105,6 +105,9 @@ final class RequestDraw {
             case "replace" ->
                 "{\"edits\": [%s]}".formatted(edit("replace", container(), "value", filled("[$deep]|[]")));
             case "folder" -> folder();
+            case "grpcFile" ->
+                "{\"path\": %s, \"value\": %s}"
+                        .formatted(quoted(node), json(Any.pack(EstateTree.joined(node, edited()))));
             case "grpcEdit" -> grpcEdit();
             case "grpcCondition" -> "{\"path\": %s}".formatted(quoted(variable("place")));
             default -> throw new IllegalArgumentException("the table has an unknown variable: " + name);

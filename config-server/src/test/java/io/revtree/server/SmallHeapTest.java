@@ -15,6 +15,7 @@ import io.revtree.server.transport.SchemaCosts;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.Edit;
 import io.revtree.v1.TreeProtos.WatchEvent;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A server in a JVM with 256 MiB that ends when its heap is full. {@code -Drevtree.heap.shapes=REGEX} chooses the kinds
@@ -135,6 +137,33 @@ class SmallHeapTest {
         assertThat(atOnce(requests)).containsExactly("read", "read", "read", "read", "too large");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Plan", "Apply"})
+    void foldersBelowTheBoundTakeTurnsAndOneAboveItIsRefused(String method) throws Exception {
+        long perThousand = MessageCost.of(folder(1_000), 0, TreeProtos.ApplyRequest.getDescriptor(), TYPES::named);
+        byte[] below = folder(950 * BOUND / perThousand);
+        byte[] above = folder(1_050 * BOUND / perThousand);
+        List<Callable<String>> requests = new ArrayList<>(Collections.nCopies(2, () -> {
+            grpc.callWithBytes(method, below);
+            return "answered";
+        }));
+        requests.add(() -> call(grpc, method, above));
+
+        assertThat(atOnce(requests)).containsExactly("answered", "answered", "too large");
+    }
+
+    private static byte[] folder(long files) {
+        TreeProtos.ApplyRequest.Builder folder =
+                TreeProtos.ApplyRequest.newBuilder().setName("config").addPatterns("/devices/*");
+        for (int i = 0; i < files; i++) {
+            String id = String.valueOf(100_000 + i);
+            folder.addFilesBuilder()
+                    .setPath("/devices/" + id)
+                    .setValue(Any.pack(Device.newBuilder().setId(id).build()));
+        }
+        return folder.build().toByteArray();
+    }
+
     @Test
     void manyRequestsThatCanNeverFitAreRefused() throws Exception {
         List<Callable<String>> requests = new ArrayList<>();
@@ -149,7 +178,8 @@ class SmallHeapTest {
         for (int i = 0; i < emptyEdits.length; i += 2) {
             emptyEdits[i] = 0x0a;
         }
-        for (String method : List.of("Commit", "Commit", "Commit", "Commit", "Find", "Merge", "Watch")) {
+        for (String method :
+                List.of("Commit", "Commit", "Commit", "Commit", "Plan", "Apply", "Find", "Merge", "Watch")) {
             requests.add(() -> call(grpc, method, emptyEdits));
             requests.add(() -> call(grpc.compressing("gzip"), method, emptyEdits));
         }

@@ -1,14 +1,15 @@
 package io.revtree.server.grpc;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.WireFormat;
 import io.revtree.server.http.JsonCost;
 import io.revtree.server.transport.EditedNodes;
 import io.revtree.server.transport.SchemaCosts;
 import io.revtree.service.TreeState;
+import io.revtree.v1.TreeProtos.ApplyRequest;
 import io.revtree.v1.TreeProtos.Assignments;
-import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.Edit;
 import io.revtree.v1.TreeProtos.FieldEdit;
 import java.io.IOException;
@@ -21,8 +22,6 @@ import java.nio.charset.StandardCharsets;
  */
 record CallCost(Exchange exchange, long workBytesMax) {
 
-    private static final int BRANCH_TAG = lengthDelimited(CommitRequest.BRANCH_FIELD_NUMBER);
-    private static final int EDIT_TAG = lengthDelimited(CommitRequest.EDITS_FIELD_NUMBER);
     private static final int PATH_TAG = lengthDelimited(Edit.PATH_FIELD_NUMBER);
     private static final int SET_TAG = lengthDelimited(Edit.SET_FIELD_NUMBER);
     private static final int ASSIGN_TAG = lengthDelimited(Edit.ASSIGN_FIELD_NUMBER);
@@ -34,33 +33,38 @@ record CallCost(Exchange exchange, long workBytesMax) {
 
     /** Returns the estimate for the message that stands in the bytes from an offset on. */
     long of(byte[] bytes, int offset) throws IOException {
-        if (exchange.method().equals(TreeMethods.COMMIT)) {
-            return ofCommit(bytes, offset);
-        }
         MethodDescriptor method = TreeMethods.declared(exchange.method());
-        return method == null // the messages of health are short, and those of unknown methods are not parsed
-                ? bytes.length
+        if (method == null) { // the messages of health are short, and those of unknown methods are not parsed
+            return bytes.length;
+        }
+        return TreeMethods.WITH_NODES.contains(exchange.method())
+                ? ofCommit(bytes, offset, method.getInputType())
                 : MessageCost.of(bytes, offset, method.getInputType(), name -> null);
     }
 
-    private long ofCommit(byte[] bytes, int offset) throws IOException {
+    /** The file of a folder counts as an edit, whose path has the same tag. */
+    private long ofCommit(byte[] bytes, int offset, Descriptor type) throws IOException {
+        boolean isFolder = type.equals(ApplyRequest.getDescriptor());
+        int branchTag = lengthDelimited(type.findFieldByName("branch").getNumber());
+        int editTag = lengthDelimited(
+                type.findFieldByName(isFolder ? "files" : "edits").getNumber());
         String branch = "";
         CodedInputStream in = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
-        while (skipTo(BRANCH_TAG, in)) {
+        while (skipTo(branchTag, in)) {
             branch = in.readString();
         }
         TreeState head = exchange.head(branch);
         long cost = MessageCost.atMost(bytes.length - offset);
         if (cost > EditedNodes.ROUGH_BYTES_MAX) {
             SchemaCosts types = new SchemaCosts(head.schema());
-            cost = MessageCost.of(bytes, offset, CommitRequest.getDescriptor(), types::named, types::isSecret);
+            cost = MessageCost.of(bytes, offset, type, types::named, types::isSecret);
         }
         if (cost > workBytesMax) {
             return cost;
         }
         EditedNodes nodes = new EditedNodes(head);
         CodedInputStream edits = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
-        while (skipTo(EDIT_TAG, edits)) {
+        while (skipTo(editTag, edits)) {
             int outer = edits.pushLimit(edits.readRawVarint32());
             String path = null;
             boolean isMove = false;
@@ -84,7 +88,7 @@ record CallCost(Exchange exchange, long workBytesMax) {
             }
             edits.popLimit(outer);
         }
-        return nodes.addedTo(cost, EditedNodes.PER_EDITED_BYTE, workBytesMax);
+        return nodes.addedTo(cost, isFolder ? EditedNodes.PER_PATCHED_BYTE : EditedNodes.PER_EDITED_BYTE, workBytesMax);
     }
 
     /** Returns the estimate for an assignment of a list or an object. A quote in its key could hide the value from a scan of the whole. */

@@ -144,10 +144,10 @@ public final class GrpcHandler extends Handler.Wrapper {
         }
     }
 
-    /** Returns the greatest size of a message. Only callers who may write get room for large ones. */
+    /** Returns the greatest size of a message. A caller who may not write gets room for a large one only to plan. */
     private int bytesMax(String method, Permit permit) {
         boolean mayWrite = permit.writesAnywhere();
-        if (mayWrite && method.equals(TreeMethods.COMMIT)) {
+        if (mayWrite ? TreeMethods.WITH_NODES.contains(method) : method.equals(TreeMethods.PLAN)) {
             return limits.body().bytesMax();
         }
         return mayWrite && MERGES.contains(method) ? MERGE_BYTES_MAX : PARAMETER_BYTES_MAX;

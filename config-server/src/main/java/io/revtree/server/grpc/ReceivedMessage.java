@@ -44,7 +44,9 @@ final class ReceivedMessage {
     static BodyLimit.Form form(String method) {
         String remedy = method.equals(TreeMethods.COMMIT)
                 ? "send the edits in several calls"
-                : "only Commit takes large messages";
+                : TreeMethods.WITH_NODES.contains(method)
+                        ? "divide the files among folders with other names and patterns"
+                        : "only Commit, Plan and Apply take large messages";
         return new BodyLimit.Form("message", remedy, ReceivedMessage::length);
     }
 

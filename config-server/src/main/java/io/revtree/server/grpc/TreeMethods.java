@@ -23,6 +23,7 @@ import io.revtree.service.operation.Served;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
 import io.revtree.v1.TreeProtos;
+import io.revtree.v1.TreeProtos.ApplyRequest;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitRequest;
@@ -48,11 +49,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +71,16 @@ final class TreeMethods {
 
     static final String SERVICE = DECLARED.getFullName();
     static final String COMMIT = fullName("Commit");
+    static final String PLAN = fullName("Plan");
 
-    private static final Pattern READS =
-            Pattern.compile(".*/(Get\\w*|List\\w*|Find|Search|Log|Show|Blame|Diff|Check|Watch)");
+    /** The methods whose messages have nodes, and can be as large as a body of HTTP. */
+    static final Set<String> WITH_NODES = Set.of(COMMIT, PLAN, fullName("Apply"));
+
+    private static final Pattern READS = Pattern.compile(".*/(Get\\w*|List\\w*|Log|Show|Blame|Diff|Check|Watch)");
+
+    private static final Map<String, Boolean> OPERATION_READS = OperationType.all().stream()
+            .map(OperationType::served)
+            .collect(Collectors.toMap(each -> fullName(each.rpc()), each -> each.role() == Identity.Ceiling.READ));
 
     private TreeMethods() {}
 
@@ -90,6 +101,15 @@ final class TreeMethods {
                 write("Merge", MergeRequest.getDefaultInstance(), Writes::merge),
                 write("Revert", MergeRequest.getDefaultInstance(), Writes::revert),
                 write("CherryPick", MergeRequest.getDefaultInstance(), Writes::cherryPick),
+                write(
+                        Role.READ,
+                        "Plan",
+                        ApplyRequest.getDefaultInstance(),
+                        (call, request) -> Writes.apply(call, request, true)),
+                write(
+                        "Apply",
+                        ApplyRequest.getDefaultInstance(),
+                        (call, request) -> Writes.apply(call, request, false)),
                 write("Seal", SealRequest.getDefaultInstance(), Writes::seal),
                 write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),
@@ -130,7 +150,7 @@ final class TreeMethods {
 
     /** Returns whether a method only reads. Its calls take no places from writes, however slow their clients are. */
     static boolean isRead(String fullName) {
-        return READS.matcher(fullName).matches();
+        return OPERATION_READS.getOrDefault(fullName, READS.matcher(fullName).matches());
     }
 
     static String fullName(String method) {
@@ -173,7 +193,9 @@ final class TreeMethods {
         return method(name, prototype, (request, out) -> {
             Exchange exchange = Exchange.current();
             exchange.caller().require(role);
-            ReplyRoom.neverRefuse(exchange.request());
+            if (role != Role.READ) {
+                ReplyRoom.neverRefuse(exchange.request());
+            }
             refuseConditions(exchange.request().getHeaders());
             RequestFields.refuseUnknown(request);
             send(translation.apply(exchange, request), out);

@@ -9,12 +9,21 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.revtree.CommitId;
+import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
+import io.revtree.FilePatterns;
+import io.revtree.folder.ApplyOptions;
+import io.revtree.folder.Folder;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.server.message.RecordMessages;
 import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
+import io.revtree.service.FolderOutcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
+import io.revtree.service.operation.FolderAnswer;
 import io.revtree.service.operation.WriteParameters;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
@@ -26,6 +35,8 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.NodeValues;
 import io.revtree.v1.TreeProtos;
+import io.revtree.v1.TreeProtos.ApplyRequest;
+import io.revtree.v1.TreeProtos.ApplyResponse;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.DeleteRefRequest;
@@ -36,7 +47,9 @@ import io.revtree.v1.TreeProtos.SealResponse;
 import io.revtree.v1.TreeProtos.SetRefRequest;
 import io.revtree.v1.TreeProtos.UndoRequest;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -72,6 +85,43 @@ final class Writes {
 
     static CommitResult cherryPick(Exchange call, MergeRequest request) {
         return write(call, request, head -> new Write.CherryPick(required("rev", request.getRev())));
+    }
+
+    /** Makes one commit of the files of a folder, or answers with their plan. */
+    static ApplyResponse apply(Exchange call, ApplyRequest request, boolean isPlan) {
+        ApplyOptions how = RequestFields.read(ApplyOptions.class, request);
+        return withOptions(call, request, isPlan, (head, options) -> {
+            Folder folder = folder(request, head);
+            FolderOutcome applied = isPlan
+                    ? head.plan(folder, how, options, compared -> {})
+                    : head.apply(folder, how, options, compared -> {});
+            return RecordMessages.filled(ApplyResponse.newBuilder(), FolderAnswer.of(applied, options.changesMax()))
+                    .build();
+        });
+    }
+
+    private static Folder folder(ApplyRequest request, TreeState head) {
+        List<String> patterns = request.getPatternsList();
+        FilePatterns covered = FilePatterns.of(head.schema(), patterns);
+        Descriptor root = head.place("/").type();
+        Map<String, Message> files = new LinkedHashMap<>();
+        for (TreeProtos.FolderFile file : request.getFilesList()) {
+            String name = "file " + (files.size() + 1);
+            if (!covered.isFile(required("path", file.getPath()))) {
+                throw RequestException.unfit(name + " matches no pattern; correct its path, or add its pattern");
+            }
+            Descriptor type =
+                    TypedPath.of(root, ConfigPath.parse(file.getPath())).type();
+            if (files.put(file.getPath(), unpacked(file.getValue(), type, name)) != null) {
+                throw RequestException.malformed(name + " has the path of another file; give each node once");
+            }
+        }
+        return new Folder(
+                required("name", request.getName()),
+                patterns,
+                request.getExported().isEmpty() ? null : CommitId.parse(request.getExported()),
+                files,
+                request.getExportedPatternsCount() == 0 ? patterns : request.getExportedPatternsList());
     }
 
     private static CommitResult write(Exchange call, Message request, Function<TreeHead, Write> write) {
@@ -169,20 +219,21 @@ final class Writes {
         }
 
         private Message value(Any value, String path, String name) {
-            Descriptor type = head.place(path).type();
-            String expected = type.getFullName();
-            String given = value.getTypeUrl().substring(value.getTypeUrl().lastIndexOf('/') + 1);
-            if (!given.equals(expected)) {
-                throw RequestException.unfit(name + " has a " + (given.isEmpty() ? "value without a type" : given)
-                        + ", and its path has a " + expected);
-            }
-            try {
-                return DynamicMessage.newBuilder(type)
-                        .mergeFrom(value.getValue())
-                        .buildPartial();
-            } catch (InvalidProtocolBufferException e) {
-                throw RequestException.malformed(name + " is not a valid " + expected + ": " + e.getMessage());
-            }
+            return unpacked(value, head.place(path).type(), name);
+        }
+    }
+
+    private static Message unpacked(Any value, Descriptor type, String name) {
+        String expected = type.getFullName();
+        String given = value.getTypeUrl().substring(value.getTypeUrl().lastIndexOf('/') + 1);
+        if (!given.equals(expected)) {
+            throw RequestException.unfit(name + " has a " + (given.isEmpty() ? "value without a type" : given)
+                    + ", and its path has a " + expected);
+        }
+        try {
+            return DynamicMessage.newBuilder(type).mergeFrom(value.getValue()).buildPartial();
+        } catch (InvalidProtocolBufferException e) {
+            throw RequestException.malformed(name + " is not a valid " + expected + ": " + e.getMessage());
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,12 +78,19 @@ public final class RecordType {
         return Collections.unmodifiableList(members);
     }
 
+    /** The source of the components of a new record. */
+    @FunctionalInterface
+    public interface Source {
+        @Nullable
+        Object of(Member component);
+    }
+
     /** Creates a record from the value of each component. */
-    public static <R> R create(Class<R> type, Function<Member, @Nullable Object> values) {
+    public static <R> R create(Class<R> type, Source values) {
         RecordType known = of(type);
         List<@Nullable Object> arguments = new ArrayList<>();
         for (Member component : known.components) {
-            arguments.add(values.apply(component));
+            arguments.add(values.of(component));
         }
         try {
             return type.cast(known.constructor.newInstance(arguments.toArray()));
