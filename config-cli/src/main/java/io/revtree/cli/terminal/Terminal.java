@@ -49,11 +49,6 @@ public record Terminal(
                 isStdoutTerminal());
     }
 
-    /** Returns a terminal with another stdout, which is not interactive, and other environment variables. */
-    public Terminal with(OutputStream otherOut, Map<String, String> otherEnvironment) {
-        return new Terminal(in, otherOut, err, otherEnvironment, progressInterval, false);
-    }
-
     /** Prints one line on stderr. */
     public void errorLine(String line) {
         Output lines = new Output(err);

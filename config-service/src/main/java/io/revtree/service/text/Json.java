@@ -4,14 +4,13 @@ import com.google.gson.JsonElement;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.yaml.YamlWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Converts messages and single fields between protobuf and the JSON that commands read and print. Immutable. */
+/** Converts messages between protobuf and the JSON that commands read and print. Immutable. */
 public final class Json {
 
     private final JsonCodec codec;
@@ -56,11 +55,6 @@ public final class Json {
     /** Returns a message as JSON on one line. */
     public String line(Message message) {
         return codec.line(message);
-    }
-
-    /** Returns the value of a field on one line, as {@link FieldValues#value} does. */
-    public String value(@Nullable Message message, String fieldPath) {
-        return new FieldValues(codec).value(message, fieldPath);
     }
 
     /**

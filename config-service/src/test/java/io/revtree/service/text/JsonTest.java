@@ -12,6 +12,7 @@ import io.revtree.examples.Inventory;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Match;
 import io.revtree.examples.access.Network;
+import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ class JsonTest {
     private static final int FIRST_SEED = Integer.getInteger("revtree.seed", 1);
 
     private final Json json = new Json(new JsonCodec(Network.getDescriptor()));
+    private final FieldValues fields = new FieldValues(new JsonCodec(Network.getDescriptor()));
 
     @Test
     void theInventoryIsReadAndPrintedWithoutLoss() {
@@ -142,13 +144,13 @@ class JsonTest {
                                 UnknownFieldSet.Field.newBuilder().addVarint(7).build())
                         .build())
                 .build();
-        assertThat(json.value(device, "id")).isEqualTo("\"a\"");
-        assertThat(json.value(device, "vendor")).isEqualTo("unset");
-        assertThat(json.value(device, "labels")).isEqualTo("{\"site\":\"x\"}");
-        assertThat(json.value(device, "labels.within")).isEqualTo("{\"site\":\"x\"}");
-        assertThat(json.value(device, "900")).isEqualTo("900: 7");
-        assertThat(json.value(device, "900.host")).isEqualTo("900: 7");
-        assertThat(json.value(device, "901")).isEqualTo("unset");
+        assertThat(fields.value(device, "id")).isEqualTo("\"a\"");
+        assertThat(fields.value(device, "vendor")).isEqualTo("unset");
+        assertThat(fields.value(device, "labels")).isEqualTo("{\"site\":\"x\"}");
+        assertThat(fields.value(device, "labels.within")).isEqualTo("{\"site\":\"x\"}");
+        assertThat(fields.value(device, "900")).isEqualTo("900: 7");
+        assertThat(fields.value(device, "900.host")).isEqualTo("900: 7");
+        assertThat(fields.value(device, "901")).isEqualTo("unset");
         UnknownFieldSet text = UnknownFieldSet.newBuilder()
                 .addField(
                         5,
@@ -156,7 +158,7 @@ class JsonTest {
                                 .addLengthDelimited(ByteString.copyFromUtf8("extra"))
                                 .build())
                 .build();
-        assertThat(json.value(Match.newBuilder().setUnknownFields(text).build(), "5"))
+        assertThat(fields.value(Match.newBuilder().setUnknownFields(text).build(), "5"))
                 .isEqualTo("5: \"extra\"");
     }
 
@@ -165,6 +167,6 @@ class JsonTest {
         Type type = Type.newBuilder()
                 .setSourceContext(SourceContext.newBuilder().setFileName("a.proto"))
                 .build();
-        assertThat(json.value(type, "source_context.file_name")).isEqualTo("{\"file_name\":\"a.proto\"}");
+        assertThat(fields.value(type, "source_context.file_name")).isEqualTo("{\"file_name\":\"a.proto\"}");
     }
 }

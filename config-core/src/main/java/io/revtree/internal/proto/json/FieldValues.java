@@ -60,14 +60,6 @@ public final class FieldValues {
                 && !field.getMessageType().getFile().getPackage().equals("google.protobuf");
     }
 
-    /** Returns the key of a map as JSON writes it: {@code 7} for {@code 007}. A text that is not such a key is returned as it is. */
-    public static String mapKey(FieldDescriptor map, String spelling) {
-        Object key = keyOf(map, spelling);
-        return key == null
-                ? spelling
-                : Scalars.json(map.getMessageType().findFieldByName("key"), key).getAsString();
-    }
-
     /** Returns the key of a map that a text spells; null if the map cannot have it. */
     public static @Nullable Object keyOf(FieldDescriptor map, String spelling) {
         try {

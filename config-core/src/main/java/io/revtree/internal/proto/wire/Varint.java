@@ -35,8 +35,4 @@ final class Varint {
         }
         return value;
     }
-
-    static int size(long value) {
-        return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
-    }
 }

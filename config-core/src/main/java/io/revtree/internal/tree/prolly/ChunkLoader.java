@@ -43,10 +43,6 @@ public final class ChunkLoader<V extends LeafValue<V>> {
         return rules;
     }
 
-    public ValueDecoder<V> codec() {
-        return codec;
-    }
-
     /** Decoder of chunks. */
     private final class Chunks implements ObjectDecoder<Chunk> {
 

@@ -90,10 +90,6 @@ public final class LazyPath implements Comparable<LazyPath> {
         return type;
     }
 
-    public int depth() {
-        return depth;
-    }
-
     /** Returns the child of a container that is this node or nearest above it; null if there is none. */
     public @Nullable LazyPath member() {
         return key != null ? this : parent == null ? null : parent.member();

@@ -72,11 +72,6 @@ public final class NodeWalk {
         below(root, before == null ? null : before.root(), after.root(), pairs);
     }
 
-    /** Passes on a node and those below it as added, in path order. */
-    public void all(LazyPath place, Node node, Consumer<NodePair> pairs) {
-        below(place, null, node, pairs);
-    }
-
     /** Returns the places of a node and of those below it, in path order. The stream is lazy. */
     public Stream<LazyPath> from(LazyPath place, Node node) {
         return Stream.concat(
