@@ -8,6 +8,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Schema;
 import io.revtree.internal.commit.repository.UserName;
+import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.internal.proto.value.LeafDiff;
@@ -48,6 +49,11 @@ public interface Bridge {
     /** Returns the leaves that {@link Schema#leaves} returns, with all that is known of their values. */
     static List<ChangedLeaf> leaves(Schema schema, ConfigChange change) {
         return LeafDiff.of(ValueTypes.of(CORE.compiled(schema)), change);
+    }
+
+    /** Returns whether a newer schema gives a field or an enum value another name. */
+    static boolean renames(Schema older, Schema newer) {
+        return SchemaChanges.renames(CORE.compiled(older), CORE.compiled(newer));
     }
 
     /** Registers a reconciler, and returns its records. */

@@ -32,6 +32,7 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.FolderStatus;
 import io.revtree.folder.Folders;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.service.folder.FileSchemas;
 import io.revtree.service.proto.SchemaText;
@@ -321,8 +322,7 @@ public final class SchemaCommand extends ServiceCommand {
             if (ConfigRoot.formatVersion(store) > 1) {
                 noteLockedOut(stored, result);
             }
-            List<String> changes = stored.changesTo(newer);
-            changes.forEach(out::line);
+            stored.changesTo(newer).forEach(out::line);
             merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
             if (!stored.hasRules()) {
                 rules.noteIdleRules(newer, this::note);
@@ -336,7 +336,7 @@ public final class SchemaCommand extends ServiceCommand {
                 sealing.tellPlanned(this::note);
             } else {
                 sealing.tellCommitted(root, branch, outcome, this::note);
-                if (changes.stream().anyMatch(line -> line.contains("is now called"))) {
+                if (Bridge.renames(stored, result)) {
                     noteFolders(root.folders(), outcome.commit().id());
                 }
             }

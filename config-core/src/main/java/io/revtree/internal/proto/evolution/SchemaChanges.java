@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * List of what a newer version of a schema adds, renames and removes, for people. Fields are matched by number from the
  * root down, and other messages by name. The newer version comes first in the walk, so the lines have its order. Used once.
  */
-final class SchemaChanges extends SchemaWalk {
+public final class SchemaChanges extends SchemaWalk {
 
     private final Map<String, DescriptorProto> before;
     private final Map<String, DescriptorProto> after;
@@ -42,6 +42,7 @@ final class SchemaChanges extends SchemaWalk {
     private final Set<String> matchedAfter = new HashSet<>();
     private final List<SchemaChange> lines = new ArrayList<>();
     private final OptionChanges options = new OptionChanges(this::add);
+    private boolean renames;
 
     /** The declarations of the older version whose rules are in force. */
     private final Set<GenericDescriptor> ruled;
@@ -62,6 +63,15 @@ final class SchemaChanges extends SchemaWalk {
      * @param ownerOptions the lines for the owner's options, which come first
      */
     static List<SchemaChange> between(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
+        return compared(older, newer, ownerOptions).lines;
+    }
+
+    /** Returns whether a field or an enum value has another name. */
+    public static boolean renames(TreeSchema older, TreeSchema newer) {
+        return compared(older, newer, List.of()).renames;
+    }
+
+    private static SchemaChanges compared(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
         SchemaChanges changes = new SchemaChanges(older, newer);
         changes.lines.addAll(ownerOptions);
         changes.walk(newer.root().descriptor(), older.root().descriptor());
@@ -75,7 +85,7 @@ final class SchemaChanges extends SchemaWalk {
         changes.unmatched(changes.after, changes.matchedAfter, "+");
         changes.unmatched(changes.before, changes.matchedBefore, "-");
         changes.files(older, newer);
-        return changes.lines;
+        return changes;
     }
 
     /**
@@ -181,6 +191,7 @@ final class SchemaChanges extends SchemaWalk {
         String old = described(was, before);
         String described = described(now, after);
         if (!was.getName().equals(now.getName())) {
+            renames = true;
             add("~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
         }
         if (!shape(was, before).equals(shape(now, after))) {
@@ -211,6 +222,7 @@ final class SchemaChanges extends SchemaWalk {
                 continue;
             }
             if (named == null) {
+                renames = true;
                 add("~ enum value %s: is now called %s".formatted(described(was), value.getName()));
             }
             options.compare(
