@@ -186,7 +186,7 @@ public final class CommitOptions {
     }
 
     /**
-     * Returns these options with the rights of the author, as a server has them. Other options cannot remove the guard. The way back
+     * Returns these options with the rights of the author, as a server has them. Other options cannot remove the guard. The rollback
      * of an unconfirmed commit has none.
      *
      * @param rights the guard

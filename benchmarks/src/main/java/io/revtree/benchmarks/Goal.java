@@ -224,7 +224,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     LeafDiffs.goals(),
                     RuledCommits.goals(),
                     SealedImports.goals(),
-                    TakenBackCommits.goals(),
+                    Rollbacks.goals(),
                     GrantedCalls.goals(),
                     OpenProposals.goals(),
                     RedisReconcilers.goals(),

@@ -44,7 +44,7 @@ public final class RevtreeMetrics implements ConfigObserver {
     private final Counter conflicts;
     private final Counter refusals;
     private final Counter confirmed;
-    private final Counter takenBack;
+    private final Counter rolledBack;
     private final Counter setbacks;
     private volatile Supplier<RootStatistics> statistics = () -> NONE;
     private volatile double commitsKept = Double.NaN;
@@ -86,7 +86,7 @@ public final class RevtreeMetrics implements ConfigObserver {
                 .tags(this.tags)
                 .register(registry);
         this.confirmed = deadlineCounter("confirmed");
-        this.takenBack = deadlineCounter("taken_back");
+        this.rolledBack = deadlineCounter("taken_back");
         FunctionCounter.builder("revtree.cache.misses", this, metrics -> metrics.now(RootStatistics::cacheMisses))
                 .description("Objects that were read from the store, because the cache did not have them")
                 .tags(this.tags)
@@ -185,7 +185,7 @@ public final class RevtreeMetrics implements ConfigObserver {
 
     @Override
     public void deadlineEnded(String branch, CommitId commit, boolean isConfirmed) {
-        (isConfirmed ? confirmed : takenBack).increment();
+        (isConfirmed ? confirmed : rolledBack).increment();
     }
 
     @Override

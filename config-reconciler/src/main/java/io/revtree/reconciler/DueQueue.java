@@ -45,7 +45,7 @@ final class DueQueue {
         return known;
     }
 
-    /** Returns the targets that are due because a commit was taken back; null while a pause holds even these. */
+    /** Returns the targets that are due because a commit was rolled back; null while a pause holds even these. */
     @Nullable
     Lane urgent() {
         return known == null || !known.passesUrgent() ? null : urgent;

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *   <li>If the store has gone back in time, all targets become uncertain, and the reconciler pauses.
  *   <li>The outcomes of all calls that have ended are recorded.
  *   <li>The holder of the lease applies the brakes, and records the beginning of as many calls as there are free slots. Targets
- *       that are due because a commit was taken back go first, and pass the brakes.
+ *       that are due because a commit was rolled back go first, and pass the brakes.
  * </ol>
  *
  * These calls start only after the commit. A round that fails is repeated with the same outcomes. Thread-safe.

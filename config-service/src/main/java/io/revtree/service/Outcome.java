@@ -109,8 +109,8 @@ public record Outcome(
     }
 
     /** Returns this outcome as that of an undo. */
-    public Outcome undoing(Commit takenBack) {
-        return with(changes, takenBack, result, deadline, proposal, reliesOn);
+    public Outcome undoing(Commit target) {
+        return with(changes, target, result, deadline, proposal, reliesOn);
     }
 
     /** Returns this outcome with the node that the caller asked for. */

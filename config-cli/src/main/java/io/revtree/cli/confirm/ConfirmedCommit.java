@@ -46,7 +46,7 @@ public final class ConfirmedCommit {
      * @param write the write, whose options have the deadline
      * @param isDetached whether another process on the store is to keep the deadline
      * @param printer prints the outcome of the write
-     * @throws CommandFault if the commit was taken back, or was not made for want of a keeper
+     * @throws CommandFault if the commit was rolled back, or was not made for want of a keeper
      */
     public void make(Supplier<Outcome> write, boolean isDetached, Consumer<Outcome> printer) {
         if (!(address instanceof StoreAddress store)) {

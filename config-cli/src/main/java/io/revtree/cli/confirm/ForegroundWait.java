@@ -51,7 +51,7 @@ final class ForegroundWait {
         this.notes = notes;
     }
 
-    /** Waits until the commit is confirmed or taken back, and returns its last state. */
+    /** Waits until the commit is confirmed or rolled back, and returns its last state. */
     DeadlineStatus run() {
         if (keyboard != null) {
             keyboard.listen(line -> {

@@ -26,7 +26,7 @@ final class Notes {
         terminal.errorLineIfOpen("revtree: " + text);
     }
 
-    /** Tells the state of a commit, and what stays of one that was taken back. */
+    /** Tells the state of a commit, and what stays of one that was rolled back. */
     void tell(DeadlineStatus status) {
         tell(DeadlineLines.sentence(status));
         tellRemains(status);

@@ -43,7 +43,7 @@ final class StopSignals implements AutoCloseable {
         terminal.errorLineIfOpen("revtree: taking the commit back; a second Ctrl-C ends the command without that");
     }
 
-    /** Returns whether the commit is to be taken back now. An interrupt of the calling thread asks for that too, and is cleared. */
+    /** Returns whether the commit is to be rolled back now. An interrupt of the calling thread asks for that too, and is cleared. */
     boolean isRequested() {
         if (Thread.interrupted()) {
             isRequested.set(true);

@@ -31,7 +31,7 @@ public final class UnconfirmedCommand extends DeadlineCommand {
 
     private static final int POLL_MILLIS = 500;
 
-    /** The time by which a wait outlasts its deadline if the tree cannot be reached. The commit may have cut the line until it is taken back. */
+    /** The time by which a wait outlasts its deadline if the tree cannot be reached. The commit may have cut the line until it is rolled back. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @Parameters(

@@ -48,7 +48,7 @@ final class Exchange {
     private boolean isSendingStopped;
 
     // Guarded by this.
-    private @Nullable RequestLimit place;
+    private @Nullable RequestLimit slot;
     private boolean isWorking;
 
     Exchange(
@@ -167,8 +167,8 @@ final class Exchange {
     }
 
     /** Takes over a place, to give it back with the memory. */
-    synchronized void holdPlace(RequestLimit places) {
-        place = places;
+    synchronized void holdPlace(RequestLimit slots) {
+        slot = slots;
     }
 
     void refuse(Throwable fault) {
@@ -233,9 +233,9 @@ final class Exchange {
         }
         room.close();
         memory.endWork();
-        if (place != null) {
-            place.release(1);
-            place = null;
+        if (slot != null) {
+            slot.release(1);
+            slot = null;
         }
     }
 }

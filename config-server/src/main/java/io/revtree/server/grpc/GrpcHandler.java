@@ -163,12 +163,12 @@ public final class GrpcHandler extends Handler.Wrapper {
                         exchange, () -> next.accept(new ReceivedMessage(exchange.request(), body.bytes(), limit))));
     }
 
-    private void inPlace(RequestLimit places, Exchange exchange, Runnable next) {
+    private void inPlace(RequestLimit slots, Exchange exchange, Runnable next) {
         Runnable granted = () -> {
-            exchange.holdPlace(places);
+            exchange.holdPlace(slots);
             orRefuse(exchange, next);
         };
-        places.acquire(1, granted, refusal -> refuse(exchange, refusal));
+        slots.acquire(1, granted, refusal -> refuse(exchange, refusal));
     }
 
     private void pass(Exchange exchange, ReceivedMessage message) {

@@ -98,7 +98,7 @@ final class FieldUndoing implements UndoEdits {
             throw refusal(Undoing.MAY_BE_PRUNED);
         }
         requireSameNode(change.commit);
-        MaskedValues update = takeBack(place, change.before);
+        MaskedValues update = undone(place, change.before);
         transaction.update(path, update.message(), update.mask());
         transaction.message((message == null ? "undo " + field + " of " + Undoing.named(change.commit) : message)
                 + "\n\nUndoes " + change.commit.id() + " in " + place.path() + " of " + head.canonicalPath(path));
@@ -118,7 +118,7 @@ final class FieldUndoing implements UndoEdits {
                     && !change(target, log).commit.id().toString().equals(mark.group(1))) {
                 target++;
             }
-            if (!has(target, log) || !takesBackAll(change, change(target, log))) {
+            if (!has(target, log) || !undoesAll(change, change(target, log))) {
                 return change; // it was cherry-picked from another branch, or took back only a part of the value
             }
             i = target;
@@ -126,7 +126,7 @@ final class FieldUndoing implements UndoEdits {
     }
 
     /** Returns whether an undo has left the value as it was before a change. If it has sealed old secrets anew, only its mark tells. */
-    private static boolean takesBackAll(Change undo, Change undone) {
+    private static boolean undoesAll(Change undo, Change undone) {
         String left = undo.after.toString();
         String mark = "Undoes " + undone.commit.id();
         boolean hasSecret = left.contains(SealedText.PREFIX) || left.contains(SealedText.PREFIX_BASE64);
@@ -232,14 +232,14 @@ final class FieldUndoing implements UndoEdits {
     }
 
     /** Returns the update to an earlier value. A message or an entry that only the value has brought about goes with it. */
-    private static MaskedValues takeBack(NestedValue present, @Nullable NestedValue earlier) {
+    private static MaskedValues undone(NestedValue present, @Nullable NestedValue earlier) {
         if (earlier == null || earlier.value() != null) {
             return MaskedValues.of(present, earlier == null ? null : earlier.value());
         }
         NestedValue above = Objects.requireNonNull(present.above());
         NestedValue earlierAbove = Objects.requireNonNull(earlier.above());
         return earlierAbove.value() == null && above.parts().size() == 1
-                ? takeBack(above, earlierAbove)
+                ? undone(above, earlierAbove)
                 : MaskedValues.of(present, null);
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param expected the id of the only change that it may make, which is not stored; null for any change
  * @param leniency the violations of the tree's rules that it may have
  * @param sealing the secrets that it has sealed so far
- * @param deadline when the commit is taken back unless it is confirmed; null for never
+ * @param deadline when the commit is rolled back unless it is confirmed; null for never
  * @param guard the rights of the author; null for all
  */
 public record CommitInfo(

@@ -92,7 +92,7 @@ public sealed interface BranchUpdate {
     record FastForward(Tree tree, CommitObject to) implements BranchUpdate {}
 
     /**
-     * New commit that ends a deadline: the way back, or the merge commit of a confirmation. It keeps the schema, is made even if the tree
+     * New commit that ends a deadline: the rollback, or the merge commit of a confirmation. It keeps the schema, is made even if the tree
      * equals that of the head, and no violation stops it.
      *
      * @param merged the second parent; null for none

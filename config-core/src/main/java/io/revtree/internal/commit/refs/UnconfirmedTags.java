@@ -30,7 +30,7 @@ public final class UnconfirmedTags {
     public static Map<String, BlobId> of(RefSnapshot refs, Commits history) {
         Collection<CommitObject> held = history.findById(refs.withDeadlines()).values();
         Set<BlobId> landed = new HashSet<>();
-        Set<BlobId> takenBack = new HashSet<>();
+        Set<BlobId> rolledBack = new HashSet<>();
         for (CommitObject head :
                 history.findById(held.isEmpty() ? Set.of() : refs.newest()).values()) {
             SortedMap<Long, BlobId> own = new TreeMap<>();
@@ -41,11 +41,11 @@ public final class UnconfirmedTags {
             long oldest = own.isEmpty() ? Long.MAX_VALUE : own.firstKey();
             for (CommitObject at = head; at != null && at.sequence() > oldest; at = history.parent(at)) {
                 if (own.containsKey(at.rollsBack())) {
-                    takenBack.add(own.get(at.rollsBack()));
+                    rolledBack.add(own.get(at.rollsBack()));
                 }
             }
         }
-        landed.removeAll(takenBack);
+        landed.removeAll(rolledBack);
         Map<String, BlobId> tags = new TreeMap<>();
         landed.forEach(id -> tags.put(TagRef.PREFIX + PREFIX + id.toString().substring(0, ID_DIGITS), id));
         return tags;

@@ -47,7 +47,7 @@ public final class TransactionMoves {
         return after;
     }
 
-    /** Refuses to carry off a value whose commit can be taken back, since a rollback does not follow moves. */
+    /** Refuses to carry off a value whose commit can be rolled back, since a rollback does not follow moves. */
     private void refuseWaiting(ConfigPath from, ConfigPath to, Tree before, Tree after) {
         List<CommitObject> undecided =
                 branch.deadlines().undecided(branch, branch.head().commit());

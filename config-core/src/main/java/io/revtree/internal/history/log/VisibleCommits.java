@@ -67,7 +67,7 @@ public final class VisibleCommits {
                 if (!isOwnParent || ChangeSearch.first(before, after, NodeSet.ALL, visible, Set.of()) != null) {
                     return commit.commit().withoutRevision("");
                 }
-                // A way back lists the violations that it leaves, which can be anywhere.
+                // A rollback lists the violations that it leaves, which can be anywhere.
                 String message = commit.message();
                 return commit.commit()
                         .withoutRevision(

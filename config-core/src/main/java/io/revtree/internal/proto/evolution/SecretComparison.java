@@ -137,8 +137,8 @@ public final class SecretComparison {
         return names(holdersLacked(program, stored, stored.hasSecrets()));
     }
 
-    private static List<String> names(List<GenericDescriptor> places) {
-        return places.stream().map(GenericDescriptor::getFullName).toList();
+    private static List<String> names(List<GenericDescriptor> declarations) {
+        return declarations.stream().map(GenericDescriptor::getFullName).toList();
     }
 
     /**

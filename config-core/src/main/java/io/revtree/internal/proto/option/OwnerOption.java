@@ -27,16 +27,16 @@ public enum OwnerOption {
     DEEP_MERGE(7761776, Target.MESSAGE, Form.BOOL, "deep_merge") {
         @Override
         @Nullable
-        String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            return unlessRoot(place, types);
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            return unlessRoot(declaration, types);
         }
     },
 
     MERGE_KEY(7761777, Target.FIELD, Form.TEXT, null) {
         @Override
         @Nullable
-        String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            FieldDescriptor list = (FieldDescriptor) place;
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            FieldDescriptor list = (FieldDescriptor) declaration;
             if (list.isMapField()) {
                 return "a map merges by its own keys; remove its merge key";
             }
@@ -86,16 +86,16 @@ public enum OwnerOption {
     RULES(7761778, Target.MESSAGE, Form.BOOL, "rules") {
         @Override
         @Nullable
-        String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            return unlessRoot(place, types);
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            return unlessRoot(declaration, types);
         }
     },
 
     REFERS_TO(7761779, Target.FIELD, Form.TEXT, "rules") {
         @Override
         @Nullable
-        String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            FieldDescriptor field = (FieldDescriptor) place;
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            FieldDescriptor field = (FieldDescriptor) declaration;
             FieldDescriptor key = field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
             if (types.isRealTime(field)) {
                 return "a REAL_TIME field is never stored; remove its refers_to";
@@ -121,8 +121,8 @@ public enum OwnerOption {
     UNIQUE(7761780, Target.FIELD, Form.BOOL, "rules") {
         @Override
         @Nullable
-        String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            FieldDescriptor field = (FieldDescriptor) place;
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            FieldDescriptor field = (FieldDescriptor) declaration;
             if (field.isRepeated() || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 return "only a single scalar can be unique, but this is %s; remove its unique".formatted(kind(field));
             }
@@ -133,18 +133,18 @@ public enum OwnerOption {
     SECRET(7761781, Target.FIELD, Form.BOOL, "secrets") {
         @Override
         @Nullable
-        String problem(GenericDescriptor place, String value, SchemaTypes types) {
-            return Objects.toString(SecretMarks.typeProblem((FieldDescriptor) place), null);
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
+            return Objects.toString(SecretMarks.typeProblem((FieldDescriptor) declaration), null);
         }
     },
 
     SEALING_KEY(7761782, Target.MESSAGE, Form.TEXT, "secrets") {
         @Override
         @Nullable
-        String problem(GenericDescriptor place, String value, SchemaTypes types) {
+        String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
             // The content of a key file does not match, so no mistake stores a private key.
             return value.matches("[\\w:-]*")
-                    ? unlessRoot(place, types)
+                    ? unlessRoot(declaration, types)
                     : "its sealing_key is not a public key; give the word that revtree keygen prints";
         }
 
@@ -247,15 +247,15 @@ public enum OwnerOption {
 
     /** Returns why the option cannot have a value at a place, with the remedy; null if it can. */
     @Nullable
-    String problem(GenericDescriptor place, String value, SchemaTypes types) {
+    String problem(GenericDescriptor declaration, String value, SchemaTypes types) {
         return null;
     }
 
     /** Returns the line that tells people of a changed value, from the values as they are {@link #shown}. */
-    String change(GenericDescriptor place, String was, String now) {
+    String change(GenericDescriptor declaration, String was, String now) {
         String subject = this == DEEP_MERGE ? "deep merges" : this == MERGE_KEY ? "merge key" : label();
         String verbs = this == DEEP_MERGE || this == RULES ? "~ %s: %s are %s; were %s" : "~ %s: %s is %s; was %s";
-        return verbs.formatted(described(place), subject, now, was);
+        return verbs.formatted(described(declaration), subject, now, was);
     }
 
     /** Returns whether another value may weaken a rule or a secret. The types have the declarations of the newer value. */
@@ -273,9 +273,9 @@ public enum OwnerOption {
     }
 
     /** Returns the kind and the name of a place. */
-    String described(GenericDescriptor place) {
-        String number = place instanceof FieldDescriptor field ? " = " + field.getNumber() : "";
-        return target.name().toLowerCase(Locale.ROOT) + " " + place.getFullName() + number;
+    String described(GenericDescriptor declaration) {
+        String number = declaration instanceof FieldDescriptor field ? " = " + field.getNumber() : "";
+        return target.name().toLowerCase(Locale.ROOT) + " " + declaration.getFullName() + number;
     }
 
     /**
@@ -348,9 +348,9 @@ public enum OwnerOption {
 
     /** Returns the problem of an option for a whole tree that stands at another place than the root; else null. */
     @Nullable
-    String unlessRoot(GenericDescriptor place, SchemaTypes types) {
+    String unlessRoot(GenericDescriptor declaration, SchemaTypes types) {
         String root = types.root().getFullName();
-        return place.getFullName().equals(root)
+        return declaration.getFullName().equals(root)
                 ? null
                 : protoName() + " holds for a whole tree; move it to the root message, " + root;
     }

@@ -57,11 +57,11 @@ final class ReferencePath {
         List<String> segments = segments(path);
         int ups = (int) segments.stream().takeWhile(UP::equals).count();
         // A place in the tree is the type of a node, or the field of a container.
-        Set<GenericDescriptor> places = isAbsolute ? Set.of(types.root()) : holders(field.getContainingType());
+        Set<GenericDescriptor> declarations = isAbsolute ? Set.of(types.root()) : holders(field.getContainingType());
         for (int i = 0; i < ups; i++) {
-            places = places.stream().flatMap(this::parents).collect(Collectors.toSet());
+            declarations = declarations.stream().flatMap(this::parents).collect(Collectors.toSet());
         }
-        Set<String> paths = places.stream()
+        Set<String> paths = declarations.stream()
                 .map(start -> renamed(start, segments, ups, to))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
@@ -71,19 +71,19 @@ final class ReferencePath {
     private @Nullable String renamed(
             GenericDescriptor start, List<String> segments, int from, UnaryOperator<@Nullable GenericDescriptor> to) {
         List<String> renamed = new ArrayList<>(segments);
-        GenericDescriptor place = start;
+        GenericDescriptor declaration = start;
         for (int i = from; i < segments.size(); i++) {
-            if (place instanceof FieldDescriptor container) {
-                place = container.getMessageType();
+            if (declaration instanceof FieldDescriptor container) {
+                declaration = container.getMessageType();
                 continue;
             }
-            FieldDescriptor child = ((Descriptor) place).findFieldByName(segments.get(i));
+            FieldDescriptor child = ((Descriptor) declaration).findFieldByName(segments.get(i));
             GenericDescriptor there = child != null && types.isChild(child) ? to.apply(child) : null;
             if (child == null || there == null) {
                 return null;
             }
             renamed.set(i, there.getName());
-            place = child.isRepeated() ? child : child.getMessageType();
+            declaration = child.isRepeated() ? child : child.getMessageType();
         }
         return String.join("/", renamed);
     }
@@ -113,11 +113,11 @@ final class ReferencePath {
         return seen.contains(message);
     }
 
-    private Stream<GenericDescriptor> parents(GenericDescriptor place) {
-        return place instanceof FieldDescriptor container
+    private Stream<GenericDescriptor> parents(GenericDescriptor declaration) {
+        return declaration instanceof FieldDescriptor container
                 ? Stream.of(container.getContainingType())
                 : childFields.stream()
-                        .filter(child -> child.getMessageType() == place)
+                        .filter(child -> child.getMessageType() == declaration)
                         .map(child -> child.isRepeated() ? child : child.getContainingType());
     }
 

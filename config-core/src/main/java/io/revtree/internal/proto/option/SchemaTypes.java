@@ -123,12 +123,13 @@ public record SchemaTypes(
                 }
             }
         }
-        return place -> {
-            if (place instanceof FieldDescriptor field && field.isExtension()) {
+        return declaration -> {
+            if (declaration instanceof FieldDescriptor field && field.isExtension()) {
                 return other.rules.counterpart(field);
             }
-            Descriptor owner = place == null ? null : same.get(owner(place).getFullName());
-            return place == null || owner == null ? null : within(owner, place);
+            Descriptor owner =
+                    declaration == null ? null : same.get(owner(declaration).getFullName());
+            return declaration == null || owner == null ? null : within(owner, declaration);
         };
     }
 
@@ -185,15 +186,15 @@ public record SchemaTypes(
     }
 
     /** Returns the message that has a field or a oneof, or the message itself. */
-    public static Descriptor owner(GenericDescriptor place) {
-        return place instanceof FieldDescriptor field
+    public static Descriptor owner(GenericDescriptor declaration) {
+        return declaration instanceof FieldDescriptor field
                 ? field.getContainingType()
-                : place instanceof OneofDescriptor oneof ? oneof.getContainingType() : (Descriptor) place;
+                : declaration instanceof OneofDescriptor oneof ? oneof.getContainingType() : (Descriptor) declaration;
     }
 
     /** Returns the counterpart of a field, a oneof or a message in another version of its message; null for none. */
-    static @Nullable GenericDescriptor within(Descriptor version, GenericDescriptor place) {
-        if (place instanceof OneofDescriptor oneof) {
+    static @Nullable GenericDescriptor within(Descriptor version, GenericDescriptor declaration) {
+        if (declaration instanceof OneofDescriptor oneof) {
             return oneof.getFields().stream()
                     .map(member -> version.findFieldByNumber(member.getNumber()))
                     .filter(member -> member != null && member.getRealContainingOneof() != null)
@@ -201,7 +202,7 @@ public record SchemaTypes(
                     .map(FieldDescriptor::getRealContainingOneof)
                     .orElse(null);
         }
-        return place instanceof FieldDescriptor field ? version.findFieldByNumber(field.getNumber()) : version;
+        return declaration instanceof FieldDescriptor field ? version.findFieldByNumber(field.getNumber()) : version;
     }
 
     private static @Nullable FieldDescriptor counterpart(FieldDescriptor field, Map<String, Descriptor> same) {

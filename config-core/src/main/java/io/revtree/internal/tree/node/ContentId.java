@@ -38,12 +38,12 @@ public final class ContentId {
         if (hashed.isEmpty()) {
             return StoredObject.encode(ObjectKind.CHUNK, List.of(), new byte[0]).id();
         }
-        RootLocation place = hashed.stored().rootPlace();
-        if (place instanceof RootLocation.Inside inside) {
+        RootLocation location = hashed.stored().rootLocation();
+        if (location instanceof RootLocation.Inside inside) {
             return StoredObject.encode(ObjectKind.CHUNK, inside.links(), inside.body())
                     .id();
         }
-        return ((RootLocation.Linked) place).id();
+        return ((RootLocation.Linked) location).id();
     }
 
     /** Returns a node without what is deeper. */

@@ -71,7 +71,7 @@ final class NodeBody {
         }
         if (child instanceof Child.Many many) {
             Container container = many.container().hash();
-            RootLocation root = container.stored().rootPlace();
+            RootLocation root = container.stored().rootLocation();
             boolean keyed = many.field().form() == ChildField.Form.KEYED;
             if (root instanceof RootLocation.Inside inside) {
                 body.u8(keyed ? KEYED_INSIDE : LISTED_INSIDE);

@@ -124,7 +124,7 @@ public final class StoredNode {
     }
 
     private static BlobId rootId(ProllyMap<Node> map) {
-        if (map.rootPlace() instanceof RootLocation.Linked linked) {
+        if (map.rootLocation() instanceof RootLocation.Linked linked) {
             return linked.id();
         }
         throw new CorruptObjectException("a container has no root chunk");

@@ -39,18 +39,18 @@ final class CacheGeneration {
 
     /** Returns the object at a place, or null if there is none. */
     @Nullable
-    Cached<?> get(CacheKey place) {
-        Cached<?> found = indexed.get(place);
+    Cached<?> get(CacheKey cacheKey) {
+        Cached<?> found = indexed.get(cacheKey);
         if (found == null) {
             index();
-            found = indexed.get(place);
+            found = indexed.get(cacheKey);
         }
         return found;
     }
 
     /** Adds an object to the index, or returns the one that the index has at its place. */
     Cached<?> add(Cached<?> held) {
-        Cached<?> before = indexed.putIfAbsent(held.handle().place, held);
+        Cached<?> before = indexed.putIfAbsent(held.handle().cacheKey, held);
         if (before != null) {
             return before;
         }
@@ -68,7 +68,7 @@ final class CacheGeneration {
     private synchronized void index() {
         for (Cached<?> held : unindexed) {
             CacheHandle<?> handle = held.handle();
-            if (indexed.putIfAbsent(handle.place, held) != null) { // an equal object stays instead
+            if (indexed.putIfAbsent(handle.cacheKey, held) != null) { // an equal object stays instead
                 handle.seen = 0;
                 grew(-handle.bytes);
             }
@@ -92,8 +92,8 @@ final class CacheGeneration {
     }
 
     /** Removes the indexed object at a place, if there is one. */
-    void remove(CacheKey place) {
-        Cached<?> held = indexed.remove(place);
+    void remove(CacheKey cacheKey) {
+        Cached<?> held = indexed.remove(cacheKey);
         if (held != null) {
             grew(-held.handle().bytes);
         }

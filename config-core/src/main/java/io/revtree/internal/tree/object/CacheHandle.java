@@ -9,7 +9,7 @@ import java.lang.ref.WeakReference;
  */
 public final class CacheHandle<T> extends WeakReference<T> {
 
-    final ObjectCache.CacheKey place;
+    final ObjectCache.CacheKey cacheKey;
 
     /** Generation of the cache in which the reference was last followed; 0 for none. Races only cost a look-up. */
     int seen;
@@ -20,13 +20,13 @@ public final class CacheHandle<T> extends WeakReference<T> {
     /** Position among the objects that their generation has not indexed, for as long as the object is one of them. */
     int position;
 
-    CacheHandle(T value, ObjectCache.CacheKey place) {
+    CacheHandle(T value, ObjectCache.CacheKey cacheKey) {
         super(value);
-        this.place = place;
+        this.cacheKey = cacheKey;
     }
 
     /** Returns the id of the stored object. */
     public BlobId id() {
-        return place.id();
+        return cacheKey.id();
     }
 }

@@ -45,10 +45,10 @@ final class ObjectCache {
 
     /** Returns the object with an id, or null if it is not cached. */
     <T> @Nullable Cached<T> get(BlobId id, ObjectDecoder<T> decoder) {
-        CacheKey place = new CacheKey(id, decoder);
-        Cached<?> found = young.get(place);
+        CacheKey cacheKey = new CacheKey(id, decoder);
+        Cached<?> found = young.get(cacheKey);
         if (found == null) {
-            found = old.get(place);
+            found = old.get(cacheKey);
             if (found != null) {
                 enter(found);
             }
@@ -70,15 +70,15 @@ final class ObjectCache {
     }
 
     private boolean isOld(CacheHandle<?> handle) {
-        Cached<?> held = old.get(handle.place);
+        Cached<?> held = old.get(handle.cacheKey);
         return held != null && held.handle() == handle;
     }
 
     /** Adds an object, or returns the one that is cached already for the same id and decoder. */
     <T> Cached<T> put(BlobId id, T value, ObjectDecoder<T> decoder) {
-        CacheKey place = new CacheKey(id, decoder);
-        Cached<?> before = old.get(place);
-        Cached<T> held = before == null ? new Cached<>(value, new CacheHandle<>(value, place)) : typed(before);
+        CacheKey cacheKey = new CacheKey(id, decoder);
+        Cached<?> before = old.get(cacheKey);
+        Cached<T> held = before == null ? new Cached<>(value, new CacheHandle<>(value, cacheKey)) : typed(before);
         return typed(enter(held));
     }
 
@@ -99,9 +99,9 @@ final class ObjectCache {
             return; // otherwise the garbage collector would decide whether it is read again
         }
         if (!young.removeUnindexed(handle)) {
-            young.remove(handle.place);
+            young.remove(handle.cacheKey);
             if (!old.removeUnindexed(handle)) {
-                old.remove(handle.place);
+                old.remove(handle.cacheKey);
             }
         }
     }
@@ -131,7 +131,7 @@ final class ObjectCache {
     /** Notes the size and the generation of an object in its handle. Returns whether the object fits into the cache. */
     private boolean admit(Cached<?> held, CacheGeneration generation) {
         CacheHandle<?> handle = held.handle();
-        handle.bytes = heapBytes(held, handle.place.decoder);
+        handle.bytes = heapBytes(held, handle.cacheKey.decoder);
         boolean fits = handle.bytes <= generationBytesMax;
         handle.seen = fits || !SystemCalls.isSimulated() ? generation.number : 0;
         return fits;

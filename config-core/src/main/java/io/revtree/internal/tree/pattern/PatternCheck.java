@@ -52,21 +52,21 @@ public final class PatternCheck {
         boolean canMatch = false;
         visit(new State(root, null, pattern.start()));
         while (!open.isEmpty()) {
-            State place = open.remove();
-            ChildField container = place.container;
+            State reached = open.remove();
+            ChildField container = reached.container;
             boolean changes = container == null || container.form() == ChildField.Form.LISTED;
-            if (changes && place.state.isMatch()) {
+            if (changes && reached.state.isMatch()) {
                 canMatch = true;
                 if (container == null) {
-                    types.add(place.type.descriptor());
+                    types.add(reached.type.descriptor());
                 }
             }
             if (container != null) {
-                visit(new State(container.type(), null, place.state.belowAny(container)));
+                visit(new State(container.type(), null, reached.state.belowAny(container)));
                 continue;
             }
-            for (ChildField field : place.type.children()) {
-                visit(new State(field.type(), field.isContainer() ? field : null, place.state.below(field)));
+            for (ChildField field : reached.type.children()) {
+                visit(new State(field.type(), field.isContainer() ? field : null, reached.state.below(field)));
             }
         }
         if (!canMatch) {
@@ -75,18 +75,21 @@ public final class PatternCheck {
         return List.copyOf(types);
     }
 
-    private void visit(State place) {
-        if (!place.state.isEmpty() && visited.add(place)) {
-            open.add(place);
+    private void visit(State reached) {
+        if (!reached.state.isEmpty() && visited.add(reached)) {
+            open.add(reached);
         }
     }
 
     /** Explains the mismatch by the places that match the longest part of the pattern. */
     private NodeNotFoundException mismatch() {
-        int matched =
-                visited.stream().mapToInt(place -> place.state.depth()).max().orElse(0);
-        List<State> farthest =
-                visited.stream().filter(place -> place.state.depth() == matched).toList();
+        int matched = visited.stream()
+                .mapToInt(reached -> reached.state.depth())
+                .max()
+                .orElse(0);
+        List<State> farthest = visited.stream()
+                .filter(reached -> reached.state.depth() == matched)
+                .toList();
         List<String> segments = pattern.segments();
         if (matched == segments.size()) { // all of it led to containers with keys
             return fault("is a container, not a node; " + pattern + "/" + PathPattern.ONE + " matches its children");
@@ -94,8 +97,8 @@ public final class PatternCheck {
         String wanted = segments.get(matched);
         Set<String> names = new TreeSet<>();
         farthest.stream()
-                .filter(place -> place.container == null)
-                .flatMap(place -> place.type.children().stream())
+                .filter(reached -> reached.container == null)
+                .flatMap(reached -> reached.type.children().stream())
                 .forEach(field -> names.add(field.name()));
         String near = Misspelling.nearest(wanted, names);
         if (near != null) {
@@ -103,12 +106,12 @@ public final class PatternCheck {
             corrected.set(matched, near);
             return fault("there is no child field '" + wanted + "'; did you mean " + text(corrected) + "?");
         }
-        for (State place : farthest) {
-            if (place.container != null) {
-                return fault("'" + wanted + "' is not a key of " + place.container.name() + "; expected is "
-                        + place.container.key().expected());
+        for (State reached : farthest) {
+            if (reached.container != null) {
+                return fault("'" + wanted + "' is not a key of " + reached.container.name() + "; expected is "
+                        + reached.container.key().expected());
             }
-            if (place.type.descriptor().findFieldByName(wanted) != null) {
+            if (reached.type.descriptor().findFieldByName(wanted) != null) {
                 return fault("'" + wanted + "' is a plain field, which belongs to its node, "
                         + text(segments.subList(0, matched)));
             }

@@ -153,7 +153,7 @@ final class Chunk {
         return insideBytes() <= RootLocation.INSIDE_BYTES_MAX;
     }
 
-    RootLocation rootPlace() {
+    RootLocation rootLocation() {
         if (!fitsInside()) {
             return new RootLocation.Linked(id());
         }

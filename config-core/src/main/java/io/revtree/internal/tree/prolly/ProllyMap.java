@@ -247,12 +247,12 @@ public final class ProllyMap<V extends LeafValue<V>> {
      *
      * @throws IllegalStateException if the map is empty; a node does not mention an empty map
      */
-    public RootLocation rootPlace() {
+    public RootLocation rootLocation() {
         Object slot = slot();
         if (slot == null) {
             throw new IllegalStateException("an empty container has no root");
         }
-        return slot instanceof Chunk chunk ? chunk.rootPlace() : new RootLocation.Linked(rootId());
+        return slot instanceof Chunk chunk ? chunk.rootLocation() : new RootLocation.Linked(rootId());
     }
 
     /**

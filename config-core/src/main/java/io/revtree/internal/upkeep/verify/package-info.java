@@ -4,7 +4,7 @@
  * holds.
  *
  * <p>The rules of the format are where things are decoded: for envelopes in {@code object}, for chunks in
- * {@code prolly}, for nodes in {@code tree}, for commits and refs in {@code history}. This package has the walk from
+ * {@code prolly}, for nodes in {@code node}, for commits and refs in {@code commit}. This package has the walk from
  * one object to the next, and the record of the objects that were checked.
  */
 @NullMarked

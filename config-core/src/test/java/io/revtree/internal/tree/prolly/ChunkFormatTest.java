@@ -67,13 +67,13 @@ class ChunkFormatTest {
             // level, count, key, length, body
             ProllyMap<TestValue> at256 = bench.of(Map.of(TestMaps.key("k".repeat(59)), TestValue.of(1, 192)));
             assertThat(TestMaps.root(at256).insideBytes()).isEqualTo(256);
-            assertThat(at256.rootPlace()).isInstanceOf(RootLocation.Inside.class);
+            assertThat(at256.rootLocation()).isInstanceOf(RootLocation.Inside.class);
             ProllyMap<TestValue> at257 = bench.of(Map.of(TestMaps.key("k".repeat(60)), TestValue.of(1, 192)));
-            assertThat(at257.rootPlace()).isInstanceOf(RootLocation.Linked.class);
+            assertThat(at257.rootLocation()).isInstanceOf(RootLocation.Linked.class);
             // level, count, then key, no body, link
             ProllyMap<TestValue> linked = bench.of(Map.of(TestMaps.key("k".repeat(220)), TestValue.of(1, 193)));
             assertThat(TestMaps.root(linked).insideBytes()).isEqualTo(2 + 2 + 220 + 1 + 32);
-            assertThat(linked.rootPlace()).isInstanceOf(RootLocation.Linked.class);
+            assertThat(linked.rootLocation()).isInstanceOf(RootLocation.Linked.class);
         }
     }
 
@@ -81,8 +81,8 @@ class ChunkFormatTest {
     void aRootStoredInTheWrongPlaceIsDamage() {
         try (TestMaps bench = new TestMaps()) {
             ProllyMap<TestValue> small = bench.of(numbered(3, 5));
-            StoredObject object =
-                    StoredObject.encode(ObjectKind.CHUNK, List.of(), ((RootLocation.Inside) small.rootPlace()).body());
+            StoredObject object = StoredObject.encode(
+                    ObjectKind.CHUNK, List.of(), ((RootLocation.Inside) small.rootLocation()).body());
             bench.store.writeBlobs(Map.of(object.id(), object.stored()));
             assertThatThrownBy(() -> ProllyMap.linked(bench.loader, object.id()).size())
                     .isInstanceOf(CorruptObjectException.class)

@@ -86,13 +86,13 @@ final class TestMaps implements AutoCloseable {
         if (map.isEmpty()) {
             return empty();
         }
-        if (map.rootPlace() instanceof RootLocation.Inside inside) {
+        if (map.rootLocation() instanceof RootLocation.Inside inside) {
             byte[] body = inside.body();
             assertThat(ProllyMap.linksTakenBy(body, 0, body.length))
                     .isEqualTo(inside.links().size());
             return ProllyMap.inside(loader, body, 0, body.length, inside.links());
         }
-        return ProllyMap.linked(loader, ((RootLocation.Linked) map.rootPlace()).id());
+        return ProllyMap.linked(loader, ((RootLocation.Linked) map.rootLocation()).id());
     }
 
     static NavigableMap<Key, TestValue> content(ProllyMap<TestValue> map) {
@@ -124,10 +124,10 @@ final class TestMaps implements AutoCloseable {
         if (map.isEmpty()) {
             return "empty";
         }
-        return map.rootPlace() instanceof RootLocation.Inside inside
+        return map.rootLocation() instanceof RootLocation.Inside inside
                 ? List.of(
                         BlobId.of(new byte[32]), new String(inside.body(), StandardCharsets.ISO_8859_1), inside.links())
-                : ((RootLocation.Linked) map.rootPlace()).id();
+                : ((RootLocation.Linked) map.rootLocation()).id();
     }
 
     /** Returns the ids of all objects of a map, by a walk over every chunk. */

@@ -20,12 +20,12 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Timeout;
 
-/** Commits with a deadline, and their way back after a long history, while another root commits without a pause. */
+/** Commits with a deadline, and their rollback after a long history, while another root commits without a pause. */
 @Fork(
         value = 1,
         jvmArgs = {Heap.INITIAL_SIZE, Heap.MAXIMUM_SIZE, Heap.COLLECTOR, Heap.PRE_TOUCH})
 @Timeout(time = 30, timeUnit = TimeUnit.MINUTES)
-public class TakenBackCommits extends SideBySide {
+public class Rollbacks extends SideBySide {
     private static final CommitOptions WAITING = CommitOptions.standard().confirmWithin(Duration.ofHours(1));
     private static final int CHILDREN = 10_000;
     private static final int TURNS = 200;
@@ -33,7 +33,7 @@ public class TakenBackCommits extends SideBySide {
     @Param(FreshStore.MEMORY)
     public String store = FreshStore.MEMORY;
 
-    /** The number of commits between a commit and its way back. */
+    /** The number of commits between a commit and its rollback. */
     @Param("20000")
     public int later;
 
@@ -50,7 +50,7 @@ public class TakenBackCommits extends SideBySide {
         /** A commit with a deadline beside the other root. */
         public double contendedMillis;
 
-        /** The way back after the later commits, by a root with an empty cache, beside the other root. */
+        /** The rollback after the later commits, by a root with an empty cache, beside the other root. */
         public double lateMillis;
 
         /** The slowest commit of the other root. */
@@ -59,8 +59,8 @@ public class TakenBackCommits extends SideBySide {
 
     static Stream<Goal> goals() {
         String name = "confirmed commits, " + FreshStore.MEMORY + " ";
-        Function<String, ToDoubleFunction<Figures>> counter = wanted -> figures ->
-                figures.counter("TakenBackCommits.life", wanted, "store=" + FreshStore.MEMORY, "later=20000");
+        Function<String, ToDoubleFunction<Figures>> counter = wanted ->
+                figures -> figures.counter("Rollbacks.life", wanted, "store=" + FreshStore.MEMORY, "later=20000");
         return Stream.of(
                 new Goal(name + "without a deadline", "ms", true, Double.NaN, counter.apply("plainMillis")),
                 new Goal(name + "with a deadline", "ms", true, Double.NaN, counter.apply("waitingMillis")),
