@@ -1,6 +1,10 @@
 /**
  * A folder of files that mirrors a part of the tree: the names of the files, reading them, and exporting them. The merge of a folder with
  * the tree is not here, but in core.
+ *
+ * <p>{@code FolderTexts} reads the files of a folder, {@code Layout} maps each file name to its node, and {@code NodeParser} parses the
+ * file into that node's message. In the other direction, {@code FolderExport.export} has the steps of an export, and {@code FileNames}
+ * escapes keys for use in file names.
  */
 @NullMarked
 package io.revtree.service.folder;
