@@ -1,5 +1,6 @@
 /**
  * The capabilities that keep records in side branches. They are part of the core, since no prune or rekey may skip them.
+ * The comment of {@code Announcement} explains how a record and its commit survive a crash.
  *
  * <p><b>Reconciler.</b> A reconciler works in rounds, whose steps are in the class comment of {@code Engine} in {@code config-reconciler}.
  * In the same module, {@code Call} runs the driver for one target. In {@code config-core}, {@code HeadComparison} decides which targets
