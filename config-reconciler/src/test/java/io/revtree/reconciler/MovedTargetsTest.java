@@ -10,6 +10,7 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.status.Deadline;
@@ -18,6 +19,7 @@ import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -347,6 +349,43 @@ class MovedTargetsTest extends Campuses {
         onRemoval(target -> {});
         root.reconcilers().retry("push", path("a"));
         assertThat(settled()).containsExactly("a", "m", "-a", "m");
+    }
+
+    /** After a failure, the removal still gets the applied state from before the node left, whose device may be that of a. */
+    @ParameterizedTest
+    @CsvSource({"true, APPLIED", "false, DUE"})
+    void aSecondRemovalRepeatsTheAdditionsSinceTheFirstUnlessTheNodeWasAppliedBetween(boolean succeeds, State earlier) {
+        running.close();
+        Ledger ledger = ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class);
+        commit(root, "-m");
+        end(ledger, begin(ledger, "m"), false);
+        setVlan(root, "a", 1);
+        end(ledger, begin(ledger, "a"), true);
+        commit(root, "+m");
+        end(ledger, begin(ledger, "m"), succeeds);
+        root.transactVoid(edits -> {
+            edits.move(path("m"), path("b"));
+            edits.setField(path("b"), "profile", "lab");
+        });
+        end(ledger, begin(ledger, "b"), true);
+
+        Assignment removal = begin(ledger, "m");
+        end(ledger, removal, true);
+
+        assertThat(removal.readApplied(null)).isEqualTo(device("m", succeeds ? 3 : 1));
+        assertThat(status(root, "a").state()).isEqualTo(earlier);
+        assertThat(status(root, "b").state()).isEqualTo(State.DUE);
+    }
+
+    private static Assignment begin(Ledger ledger, String name) {
+        List<Assignment> begun = new ArrayList<>();
+        ledger.edit(false, edit -> begun.addAll(edit.begin(List.of(path(name)), HANG)));
+        return begun.get(0);
+    }
+
+    private static void end(Ledger ledger, Assignment call, boolean succeeds) {
+        var unused = call.readWanted(null);
+        ledger.edit(false, succeeds ? edit -> edit.succeeded(call) : edit -> edit.failed(call, "failed", HANG, true));
     }
 
     @Test

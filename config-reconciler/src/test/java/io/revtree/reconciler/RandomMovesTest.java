@@ -59,6 +59,8 @@ class RandomMovesTest extends Campuses {
                 "add f, add d, begin d, mv f c, add b, begin c, end c, end d, rm d, begin b, begin d, end d, mv c f,"
                         + " mv b c, begin c, end b, mv c d, begin b, refuse b, begin d, end c, end d, mv d c, begin d,"
                         + " end d, begin b, begin c, end c, end b",
+                // A removal wipes and fails. Its path gets another device, which is removed during its call.
+                "add e, begin e, end e, replace e b, begin e, begin b, end b, fail e, add e, begin e, rm e, end e",
                 // The records lose the sequences of their commits.
                 "add e, begin e, end e, replace e b, copy",
                 "add e, begin e, end e, replace e b, recreate",

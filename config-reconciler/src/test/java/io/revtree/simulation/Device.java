@@ -22,6 +22,9 @@ final class Device {
         /** True if it succeeded within its time-out and its lease. */
         boolean counts;
 
+        /** True if the status has shown its success before a later commit removed the node. */
+        boolean isApplied;
+
         /** True if it ended after its lease. */
         boolean isLate;
 
@@ -111,6 +114,14 @@ final class Device {
         mayRepeat = allow;
     }
 
+    /** Marks the last call as applied if its commit passes a test. */
+    void noteApplied(IntPredicate isApplied) {
+        if (!calls.isEmpty()) {
+            Call last = calls.get(calls.size() - 1);
+            last.isApplied |= isApplied.test(last.commit);
+        }
+    }
+
     long callsSince(long time) {
         return calls.stream().filter(call -> call.began >= time).count();
     }
@@ -119,23 +130,24 @@ final class Device {
      * Returns whether the removal of another device has just ended, and this one was added after that one's last state.
      *
      * @param added the last commit that added the node of this device, which may have had no removal before
-     * @param lacksOther whether a commit lacks the node of the other device
+     * @param removesOther whether a commit removes the node of the other device
      */
-    boolean hasOvertaken(Device other, int added, IntPredicate lacksOther) {
+    boolean hasOvertaken(Device other, int added, IntPredicate removesOther) {
         int lastState = -1;
         for (Call call : other.calls) {
-            if (!call.configuration.equals(Network.BLANK)) {
-                // Until a node that is back has had a success, its removal gets the state from before it left.
-                if (call.counts
-                        || lastState < 0
-                        || IntStream.range(lastState, call.commit).noneMatch(lacksOther)) {
-                    lastState = call.commit;
-                }
-            } else if (other != this
+            boolean isRemoval = call.configuration.equals(Network.BLANK);
+            if (isRemoval
+                    && other != this
                     && call.ended != Long.MAX_VALUE
                     && !isRecorded(call)
                     && (added > lastState || isAddedAfter(lastState))) {
                 return true;
+            }
+            // A node that leaves again before it is applied continues its first removal.
+            if (call.isApplied
+                    || (!isRemoval
+                            && IntStream.rangeClosed(lastState + 1, call.commit).noneMatch(removesOther))) {
+                lastState = call.commit;
             }
         }
         return false;

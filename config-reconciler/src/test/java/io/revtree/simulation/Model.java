@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -95,7 +96,10 @@ final class Model {
                                         : State.APPLIED)
                                 .toList());
         for (Device device : devices) {
-            if (!pending.containsKey(device.path())) {
+            TargetStatus status = pending.get(device.path());
+            device.noteApplied(commit -> (status == null || commits.get(commit).equals(status.appliedCommit()))
+                    && IntStream.range(commit + 1, commits.size()).noneMatch(removes(device)));
+            if (status == null) {
                 Long retry = retried.remove(device.path());
                 device.check(retry == null || device.callsSince(retry) > 0, "a retry is not followed by a call");
                 device.allowRepeat(false);
@@ -109,14 +113,20 @@ final class Model {
     }
 
     private boolean hasOvertaken(Device device, Device other) {
-        return device.hasOvertaken(
-                other, lastAddition(device), commit -> wanted(other, commit).equals(Network.BLANK));
+        return device.hasOvertaken(other, lastAddition(device), removes(other));
+    }
+
+    private IntPredicate removes(Device device) {
+        return commit -> has(device, commit - 1) && !has(device, commit);
+    }
+
+    private boolean has(Device device, int commit) {
+        return commit >= 0 && !wanted(device, commit).equals(Network.BLANK);
     }
 
     private int lastAddition(Device device) {
         return IntStream.range(1, commits.size())
-                .filter(commit -> wanted(device, commit - 1).equals(Network.BLANK)
-                        && !wanted(device, commit).equals(Network.BLANK))
+                .filter(commit -> !has(device, commit - 1) && has(device, commit))
                 .max()
                 .orElse(0);
     }
