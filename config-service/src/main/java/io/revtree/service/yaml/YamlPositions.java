@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
@@ -27,64 +28,70 @@ final class YamlPositions {
 
     private final YamlEvents events;
 
-    /** False if an alias is a value without parts, at its own position. */
-    private final boolean followsAliases;
-
     /** The value of each anchor; null until the value has ended. */
     private final Map<Anchor, @Nullable Node> anchors = new HashMap<>();
 
-    private YamlPositions(YamlEvents events, boolean followsAliases) {
+    private YamlPositions(YamlEvents events) {
         this.events = events;
-        this.followsAliases = followsAliases;
     }
 
     /** Returns the positions in the first document that is not empty. */
     static ValuePositions of(YamlEvents events) {
-        return new YamlPositions(events, true).document();
+        return new YamlPositions(events).read(first(events)).positions;
     }
 
     /**
      * Returns the position of the innermost value that is a place such as {@code $.devices[3].vlan}, or contains it. The search ends at an
-     * alias, since the repeated value may be right where it is written.
+     * alias, since the repeated value may be right where it is written. It keeps no other position: the parsed values may fill the heap.
      */
     static TextPosition find(String place, YamlEvents events) {
-        return innermost(new YamlPositions(events, false).document(), place, "$".length()).position;
+        Event first = first(events);
+        return new YamlPositions(events).innermost(first, first, place, "$".length()).position;
     }
 
-    /** A value whose path is the first so many characters of a place. */
+    /** A value whose path is the first so many characters of a place; 0 for a value elsewhere. */
     private record Match(TextPosition position, int length) {}
 
-    /** Tries every part that fits, since names can contain dots and brackets. */
-    private static Match innermost(ValuePositions value, String place, int matched) {
-        Map<String, ValuePositions> steps = new LinkedHashMap<>();
-        value.elements().forEach(element -> steps.put("[" + steps.size() + "]", element));
-        value.members().forEach((name, member) -> steps.put("." + name, member));
-        Match longest = new Match(value.position(), matched);
-        for (Map.Entry<String, ValuePositions> step : steps.entrySet()) {
-            int end = matched + step.getKey().length();
-            if (place.startsWith(step.getKey(), matched)
-                    && (end == place.length() || ".[".indexOf(place.charAt(end)) >= 0)) {
-                Match inner = innermost(step.getValue(), place, end);
-                longest = inner.length > longest.length ? inner : longest;
+    /** Reads a value, which is its own key outside of a mapping. Tries every part that fits, since names can contain dots and brackets. */
+    private Match innermost(Event key, Event value, String place, int matched) {
+        boolean isBelowKey =
+                YamlEvents.start(key).line() < YamlEvents.start(value).line();
+        Match longest = new Match(YamlEvents.start(isBelowKey ? key : value), matched);
+        if (!(value instanceof CollectionStartEvent)) {
+            return longest;
+        }
+        int index = 0;
+        for (Event part = events.next(); !(part instanceof CollectionEndEvent); part = events.next()) {
+            Match inner;
+            if (value.getEventId() == Event.ID.SequenceStart) {
+                inner = innermost(part, part, place, follow(place, matched, "[" + index++ + "]"));
+            } else {
+                int end = part instanceof ScalarEvent scalar ? follow(place, matched, "." + name(scalar)) : 0;
+                inner = innermost(part, events.next(), place, YamlTag.isMergeKey(part) ? matched : end);
             }
+            longest = inner.length > longest.length ? inner : longest;
         }
         return longest;
     }
 
-    private ValuePositions document() {
+    private static int follow(String place, int matched, String step) {
+        int end = matched + step.length();
+        boolean leadsThere =
+                place.startsWith(step, matched) && (end == place.length() || ".[".indexOf(place.charAt(end)) >= 0);
+        return leadsThere ? end : 0;
+    }
+
+    private static Event first(YamlEvents events) {
         Event first = events.next();
         while (!(first instanceof NodeEvent) || YamlDocument.isNull(first)) {
             first = events.next();
         }
-        return read(first).positions;
+        return first;
     }
 
     private Node read(Event event) {
         if (event instanceof AliasEvent alias) {
-            Node repeated = Objects.requireNonNull(anchors.get(alias.getAlias()));
-            return followsAliases
-                    ? repeated
-                    : new Node(new ValuePositions(YamlEvents.start(alias), Map.of(), List.of()), repeated.text);
+            return Objects.requireNonNull(anchors.get(alias.getAlias()));
         }
         Anchor anchor = ((NodeEvent) event).getAnchor().orElse(null);
         if (anchor != null) {

@@ -2,6 +2,10 @@ package io.revtree.service.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class YamlPositionsTest {
@@ -22,5 +26,25 @@ class YamlPositionsTest {
         YamlText text = new YamlText("[".repeat(1000) + "1" + "]".repeat(1000));
 
         assertThat(text.positionOf("$" + "[0]".repeat(1000))).hasToString("line 1, column 1001");
+    }
+
+    @Test
+    void theSearchCopiesNoMergedMembers() {
+        String flat = IntStream.range(0, 5_000)
+                .mapToObj(i -> "k" + i + ": a")
+                .collect(Collectors.joining(", ", "{", ",\n z: x}"));
+        long ofFlat = allocatedBySearch(flat);
+
+        assertThat(allocatedBySearch("{<<: ".repeat(400) + flat + "}".repeat(400)))
+                .isLessThan(3 * ofFlat);
+    }
+
+    private static long allocatedBySearch(String text) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        int line = new YamlText(text).positionOf("$.z").line();
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertThat(line).isEqualTo(2);
+        return allocated;
     }
 }
