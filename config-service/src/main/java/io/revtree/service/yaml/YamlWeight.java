@@ -22,8 +22,8 @@ public final class YamlWeight {
     /** More than any memory, and far from an overflow. */
     private static final long WEIGHT_MAX = 1L << 50;
 
-    /** A list or a mapping that has not ended yet, with the sum before it. */
-    private record Begun(CollectionStartEvent start, long sumBefore) {}
+    /** A list or a mapping that has not ended yet, with the sum before it, and whether it is the value of a {@code <<}. */
+    private record Begun(CollectionStartEvent start, long sumBefore, boolean isMerged) {}
 
     private YamlWeight() {}
 
@@ -39,17 +39,24 @@ public final class YamlWeight {
         Map<Anchor, Long> anchors = new HashMap<>();
         Deque<Begun> open = new ArrayDeque<>();
         long sum = 0;
+        long copies = 0;
+        int openMerges = 0;
+        boolean followsMergeKey = false;
         try {
             YamlEvents events = new YamlEvents(YamlEscapes.resolve(text));
             for (Event event = events.next();
-                    event.getEventId() != Event.ID.StreamEnd && sum < WEIGHT_MAX;
+                    event.getEventId() != Event.ID.StreamEnd && sum + copies < WEIGHT_MAX;
                     event = events.next()) {
                 if (event instanceof CollectionStartEvent start) {
-                    open.push(new Begun(start, sum));
+                    open.push(new Begun(start, sum, followsMergeKey));
+                    openMerges += followsMergeKey ? 1 : 0;
                     sum += ofCollection;
                 } else if (event instanceof CollectionEndEvent) {
                     Begun begun = open.pop();
                     long weight = sum - begun.sumBefore;
+                    if (begun.isMerged && --openMerges > 0) {
+                        copies += weight; // the enclosing merge copies these members once more
+                    }
                     begun.start.getAnchor().ifPresent(name -> anchors.put(name, weight));
                 } else if (event instanceof ScalarEvent scalar) {
                     long weight = ofScalar.applyAsLong(scalar.getValue());
@@ -58,10 +65,11 @@ public final class YamlWeight {
                 } else if (event instanceof AliasEvent alias) {
                     sum += anchors.getOrDefault(alias.getAlias(), 0L);
                 }
+                followsMergeKey = YamlTag.isMergeKey(event);
             }
-            return sum;
+            return sum + copies;
         } catch (InvalidJsonException e) {
-            return sum; // the reader reports the error
+            return sum + copies; // the reader reports the error
         }
     }
 }
