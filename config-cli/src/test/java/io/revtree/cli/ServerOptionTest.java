@@ -238,7 +238,7 @@ class ServerOptionTest {
         ProgramRun.of(folder, command, Map.of("REVTREE_TOKEN", served.writer())).succeeds();
 
         assertThat(Files.readAllLines(log).stream().map(line -> line.split(" ", 2)[0]))
-                .contains("io.revtree.cli.client.ServerClient")
+                .contains("io.revtree.service.client.ServerClient")
                 .doesNotContain("io.revtree.ConfigRoot", "io.revtree.store.KvStores")
                 .filteredOn(name ->
                         name.matches("(io.revtree.store.(memory|rocksdb|redis|cassandra|consul|etcd)|io.revtree.server"
