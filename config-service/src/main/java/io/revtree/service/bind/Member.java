@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class Member {
 
     private final Method accessor;
-    private final boolean isDerived;
     private final List<Adapter> adapters;
     private final String name;
     private final String field;
@@ -28,9 +27,8 @@ public final class Member {
     private final @Nullable Method condition;
     final String after;
 
-    Member(Method accessor, @Nullable Bind bind, boolean isDerived) throws NoSuchMethodException {
+    Member(Method accessor, @Nullable Bind bind) throws NoSuchMethodException {
         this.accessor = accessor;
-        this.isDerived = isDerived;
         this.adapters = bind == null ? List.of() : List.of(bind.value());
         this.name = bind == null || bind.name().isEmpty() ? snakeCase(accessor.getName()) : bind.name();
         this.field = bind == null ? "" : bind.field();
@@ -86,10 +84,6 @@ public final class Member {
 
     public boolean has(Adapter adapter) {
         return adapters.contains(adapter);
-    }
-
-    public boolean isDerived() {
-        return isDerived;
     }
 
     /** Returns whether the value can be null. A server must not ask: on the module path, the annotation may be invisible. */

@@ -37,13 +37,13 @@ public final class RecordType {
         try {
             List<Class<?>> types = new ArrayList<>();
             for (RecordComponent component : type.getRecordComponents()) {
-                components.add(new Member(component.getAccessor(), binds.remove(component.getName()), false));
+                components.add(new Member(component.getAccessor(), binds.remove(component.getName())));
                 types.add(component.getType());
             }
             constructor = type.getConstructor(types.toArray(new Class<?>[0]));
             List<Member> all = new ArrayList<>(components);
             for (Map.Entry<String, Bind> derived : binds.entrySet()) {
-                all.add(new Member(type.getMethod(derived.getKey()), derived.getValue(), true));
+                all.add(new Member(type.getMethod(derived.getKey()), derived.getValue()));
             }
             addFollowers("", all);
             if (members.size() != all.size()) {

@@ -33,7 +33,7 @@ public final class JsonPart implements JsonSource {
     /**
      * Parses a text.
      *
-     * @param name what errors call the text, such as {@code the body}
+     * @param name the name of the text in errors, such as {@code the body}
      * @param text the JSON
      * @param itemsMax the greatest lengths of lists in the outermost object, by their places, such as {@code $.edits};
      *     the parser stops at the first item too many

@@ -61,7 +61,7 @@ final class JsonSyntaxError {
      * Returns the exception for a text that the parser refused.
      *
      * @param isStrict whether the parser was strict
-     * @param textName what the error calls the text; may be empty
+     * @param textName the name of the text in the error; may be empty
      */
     static InvalidJsonException in(String text, boolean isStrict, String textName, Throwable refusal) {
         JsonSyntaxError error = new JsonSyntaxError(text, isStrict, true);

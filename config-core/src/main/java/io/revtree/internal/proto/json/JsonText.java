@@ -34,7 +34,7 @@ final class JsonText implements JsonSource {
     private final String text;
     private final boolean isStrict;
 
-    /** What errors call the text; empty if they do not name it. */
+    /** The name of the text in errors; empty if they do not name it. */
     private final String textName;
 
     private final Map<String, Integer> itemsMax;

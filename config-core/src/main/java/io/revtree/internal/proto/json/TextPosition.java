@@ -3,7 +3,7 @@ package io.revtree.internal.proto.json;
 /**
  * A position in a text as editors show it. Lines end with a line feed, a carriage return, or both.
  *
- * @param textName what errors call the text, such as {@code the body}; empty if they do not name it
+ * @param textName the name of the text in errors, such as {@code the body}; empty if they do not name it
  * @param line the line, counted from 1
  * @param column the character in the line, counted from 1; 0 if it is not known
  */

@@ -34,8 +34,8 @@ public final class PatternState<V> {
 
     private final int hash;
 
-    // The children of a large container take the same steps again and again, so these are kept. A race computes one
-    // twice.
+    // The children of a large container take the same steps again and again, so these are kept.
+    // A race computes one twice.
     private @Nullable PatternState<V> others;
     private @Nullable LiteralStep<V> last;
 
