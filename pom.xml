@@ -154,7 +154,10 @@
     <version.plugin.spotless>3.11.0</version.plugin.spotless>
     <version.plugin.surefire>3.6.1</version.plugin.surefire>
 
-    <!-- Lint is an error everywhere but where a module says otherwise. -->
+    <!--
+      Lint is an error everywhere but where a module says otherwise. Four checks are off: no processor claims the annotations,
+      nothing uses Java serialization, and protobuf-java is an automatic module.
+    -->
     <javac.lint>-Xlint:all,-processing,-serial,-requires-automatic,-requires-transitive-automatic</javac.lint>
     <!-- Skipping tests skips those on real servers too. -->
     <skipITs>${skipTests}</skipITs>
@@ -416,7 +419,10 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- The clients bring Netty 4.1 and 4.2 mixed. -->
+        <!--
+          The clients bring Netty 4.1 and 4.2 mixed. A store may name only modules that 4.1 has too: Spring Boot 3.5 selects 4.1,
+          and a module that is new in 4.2 would duplicate its classes.
+        -->
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${version.netty}</version>
@@ -799,6 +805,7 @@
           </executions>
         </plugin>
         <plugin>
+          <!-- The plugin of io.github.ascopes is better maintained, but needs Maven 3.9; Debian 12 has 3.8.7. -->
           <groupId>org.xolstice.maven.plugins</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${version.plugin.protobuf}</version>
@@ -1014,7 +1021,11 @@
       </modules>
     </profile>
     <profile>
-      <!-- Checks of the sources: compiler warnings, Error Prone, NullAway, format. They need the options in .mvn/jvm.config. -->
+      <!--
+        Checks of the sources: compiler warnings, Error Prone, NullAway, format. They need the options in .mvn/jvm.config. Maven 3.8
+        needs that file on one line. The file also switches off the optimizing compiler, which takes time from the tests, and restores
+        the usual size of the code cache, which Error Prone would fill otherwise.
+      -->
       <id>checks</id>
       <build>
         <pluginManagement>
@@ -1030,6 +1041,7 @@
                   <arg>${javac.lint}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDstringConcat=inline</arg>
+                  <!-- NullAway's JSpecify mode needs this on JDK 17. -->
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.revtree -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -Xep:NullAway:ERROR</arg>

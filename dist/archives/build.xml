@@ -45,6 +45,7 @@
     </unzip>
 
     <!-- The jar is not compressed: an archive compresses its classes together, to two thirds of their size in a compressed jar. -->
+    <!-- Unused classes stay: stores and codecs are loaded by reflection, so a mistake would show only at run time. -->
     <unzip src="${all.jar}" dest="${stage}">
       <patternset includes="META-INF/MANIFEST.MF"/>
     </unzip>

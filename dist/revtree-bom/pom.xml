@@ -16,6 +16,7 @@
   <name>Revtree BOM</name>
   <description>The versions of Revtree's artifacts, to be imported once.</description>
 
+  <!-- Versions of other libraries are left out, because they would compete with those of Spring Boot's BOM. -->
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -31,7 +31,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The file of a {@link Keyring}: a small text that is closed to others. No failure quotes the content. */
+/**
+ * The file of a {@link Keyring}: a small text that is closed to others. No failure quotes the content.
+ *
+ * <p>A lock of the operating system could not keep writers apart: it is lost when any thread closes the file, and a write
+ * replaces the file.
+ */
 record KeyFile(Path path) {
 
     /** Room for more than two thousand keys. */

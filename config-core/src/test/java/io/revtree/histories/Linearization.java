@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The search is that of Wing and Gong (1993): the next operation is any that began before the first open one ended.
  * As Lowe (2017) adds, the same set of operations is never tried twice for the same state.
  *
+ * <p>Lincheck does not replace it: most of its thread switches fall into code that shares no data, so it misses bugs that this
+ * finds.
+ *
  * @param <S> the state, immutable, with a useful {@code equals}
  */
 final class Linearization<S> {

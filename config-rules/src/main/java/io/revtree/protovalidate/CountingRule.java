@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * The new {@code this} is a message with the node's own fields, and with a number for each child field. A zero is left
  * unset, so {@code has(this.ports)} keeps its meaning.
+ *
+ * <p>The text is rewritten, not the syntax tree, because CEL's printer does not escape strings.
  */
 final class CountingRule {
 

@@ -19,6 +19,8 @@ import picocli.CommandLine.TypeConversionException;
  *
  * <p>The answer that confirms is the beginning of the commit's id. Nobody can type that ahead, and it shows that the line to the user
  * worked in both directions after the commit.
+ *
+ * <p>A forked keeper would hold the lock of a RocksDB store unnoticed, and could not set the exit code.
  */
 final class ForegroundWait {
 

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file with the user's login at one server, in {@code revtree/logins} of the folder for settings. Only its owner can read
  * it. It is replaced in one step, so readers need no lock. Thread-safe.
+ *
+ * <p>A keychain would need native code for three platforms, and server machines have none.
  */
 public final class LoginFile {
 

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 /**
  * The protobuf compiler: the one that {@code REVTREE_PROTOC} names, else the one that this jar carries for its platform,
  * else the {@code protoc} on the PATH. Only the real compiler keeps what it does not know, such as custom options.
+ *
+ * <p>The parser wire-schema, in pure Java, fails on Revtree's options, and supports neither groups nor editions.
  */
 public final class Protoc {
 

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A value that is read from a file, and read again when the file changes. A look at an unchanged file costs one {@code stat}, so each
  * request can take one. Links are followed each time. Thread-safe.
  *
+ * <p>A {@code WatchService} would miss swapped links and changes on network file systems, and report other changes late.
+ *
  * @param <T> the type of the value
  */
 public final class ChangingFile<T> {

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Blocking requests to an issuer, bounded in time and size. Redirects are not followed. The issuer's files are read for each
  * request, since Kubernetes replaces them. Thread-safe.
+ *
+ * <p>Nimbus' OAuth SDK would add several jars for two forms and one discovery document.
  */
 record IssuerHttp(Issuer issuer) {
 

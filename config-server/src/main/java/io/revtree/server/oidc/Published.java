@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copy of a document that an issuer publishes, such as its keys. It is fetched at its first use, renewed in the background while it
  * is used, and kept while the issuer is away. Thread-safe.
+ *
+ * <p>Nimbus' {@code JWKSource} would fetch in the thread of a request, while other requests wait for its lock.
  */
 final class Published<T> {
 

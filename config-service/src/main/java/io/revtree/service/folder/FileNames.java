@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The names of files and directories for the segments of paths, without endings. A name is its segment with more percent-escapes, so
  * that every disk keeps it as it is. One segment has many names, and one name has one segment.
+ *
+ * <p>New names are ASCII, because a JVM in the POSIX locale can create no others.
  */
 final class FileNames {
 

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  *
  * <p>Editors propose the members in {@code properties}, but not those in {@code patternProperties}. So the former has the proto names, and
  * the latter all else that is allowed. A type below a secret field has a second definition, in which each text is sealed. Not thread-safe.
+ *
+ * <p>Rules are left out: an export can have old violations, and the patterns of RE2 differ from those of JavaScript.
  */
 public final class JsonSchema {
 

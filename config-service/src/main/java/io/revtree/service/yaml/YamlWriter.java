@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writer for one JSON value as YAML. A text has quotes unless every reader takes it for a text without them, whether it follows YAML 1.1
  * or 1.2. Not thread-safe.
+ *
+ * <p>The writer of snakeyaml-engine leaves U+2028 unescaped, which YAML 1.1 reads as the end of a line.
  */
 public final class YamlWriter implements JsonSink {
 

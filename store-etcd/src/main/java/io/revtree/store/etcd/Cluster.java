@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All requests go to one address as long as it answers; when it does not, later requests go to the next one. The
  * first address is chosen at random, so that many clients spread over the members. Thread-safe.
+ *
+ * <p>Round robin would keep sending calls to a member that hangs. The cluster is not asked for its members, because clients often
+ * cannot reach the addresses that these advertise.
  */
 final class Cluster implements AutoCloseable {
 

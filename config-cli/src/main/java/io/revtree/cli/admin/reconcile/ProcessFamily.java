@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process with its descendants and, on Linux, with the members of the sessions that these lead. An orphan has lost its parent, but
  * keeps its session, so only a daemon that has left both escapes. Not thread-safe.
+ *
+ * <p>Processes get no SIGTERM first, because an instance that takes over assumes that each call has ended within its timeout.
  */
 final class ProcessFamily {
 

@@ -18,7 +18,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A program of the user with its arguments, which runs without a shell and gets its input on stdin. Thread-safe. */
+/**
+ * A program of the user with its arguments, which runs without a shell and gets its input on stdin. Thread-safe.
+ *
+ * <p>Input and output may have plain secrets, so they go through pipes, never through temporary files.
+ */
 final class UserProgram {
 
     private static final String DEFAULT_PATH = "/usr/local/bin:/usr/bin:/bin";

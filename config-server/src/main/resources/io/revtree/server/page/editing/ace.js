@@ -1,4 +1,5 @@
 // The editor Ace, which is loaded when the first YAML editor is shown. The build copies its files into the folder ace.
+// CodeMirror would need a bundler or an import map. It and Monaco write inline styles, which the content security policy forbids.
 import {Problem} from '../client/api.js';
 
 const FOLDER = new URL('../ace/', import.meta.url).href;
