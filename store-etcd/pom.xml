@@ -33,7 +33,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <!-- jetcd's messages and calls of etcd, without its client: docs/decisions/043-etcd.md says why. -->
+      <!-- jetcd's messages and calls of etcd, without its client: docs/design/stores.md says why. -->
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
       <exclusions>

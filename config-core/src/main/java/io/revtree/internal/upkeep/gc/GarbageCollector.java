@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It deletes the objects that are not marked and were last written before the moment.
  * </ol>
  *
- * The page docs/decisions/050-collecting.md explains why this is safe. A run keeps nothing for the next one: an
+ * The page docs/design/collecting.md explains why this is safe. A run keeps nothing for the next one: an
  * interrupted run has deleted some of the garbage, and the next run finds the rest.
  */
 final class GarbageCollector {
