@@ -271,10 +271,9 @@ class ReconcileTest {
     @Tag("ci")
     void theScriptOfTheManualWorksBesideAServerOnRocksDb() throws IOException {
         assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
-        String manual =
-                Files.readString(Path.of("../docs/guides/reconcilers.md")).split("## Without Java", 2)[1];
+        String manual = Files.readString(Path.of("../docs/guides/drivers.md")).split("## Scripts", 2)[1];
         String script = program("push.sh", manual.split("```(sh)?\n", 3)[1]);
-        String shown = manual.lines()
+        String shown = Files.readAllLines(Path.of("../docs/guides/reconcilers.md")).stream()
                 .filter(line -> line.contains("--store 'http"))
                 .findFirst()
                 .orElseThrow();

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
-/** The examples of the library in docs/guides/reconcilers.md. */
+/** The Java examples of reconcilers in docs/guides. */
 class ManualTest extends Campuses {
 
     private static final class Devices {
@@ -71,7 +71,7 @@ class ManualTest extends Campuses {
         assertThat(arrival.isComplete()).isTrue();
         assertThat(devices.vlan(path("s0"))).isEqualTo(20);
         assertThat(devices.mtus).containsEntry(path("s0"), 1500);
-        assertIsInTheManual("## Library");
+        assertIsInTheManual("drivers.md", "## Java");
     }
 
     @Test
@@ -84,7 +84,7 @@ class ManualTest extends Campuses {
 
         await(() -> root.confirmations().unconfirmed().isEmpty());
         assertThat(root.get(path("s0"), Switch.class).getVlan()).isEqualTo(20);
-        assertIsInTheManual("## Commits that the devices confirm");
+        assertIsInTheManual("confirming.md", "## With a reconciler");
     }
 
     @Test
@@ -100,13 +100,14 @@ class ManualTest extends Campuses {
 
         start(builder, target -> {});
         assertThat(awaitState(root, "s0", State.DRIFTED).error()).isEqualTo("has the VLAN 0");
-        assertIsInTheManual("## Drift");
+        assertIsInTheManual("reconcilers.md", "## Drift");
     }
 
-    private static void assertIsInTheManual(String heading) throws IOException {
-        String example = Files.readString(Path.of("../docs/guides/reconcilers.md"))
+    private static void assertIsInTheManual(String guide, String heading) throws IOException {
+        String example = Files.readString(Path.of("../docs/guides", guide))
                 .split(heading, -1)[1]
-                .split("```(java)?", -1)[1];
+                .split("```java", -1)[1]
+                .split("```", -1)[0];
         assertThat(Files.readString(Path.of("src/test/java/io/revtree/reconciler/ManualTest.java")))
                 .containsIgnoringWhitespaces(example);
     }

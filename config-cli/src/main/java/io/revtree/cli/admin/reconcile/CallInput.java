@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON object that a program gets on stdin for one call. docs/guides/reconcilers.md lists its members. Thread-safe. */
+/** The JSON object that a program gets on stdin for one call. docs/guides/drivers.md lists its members. Thread-safe. */
 final class CallInput {
 
     private final JsonCodec codec;
