@@ -84,7 +84,7 @@ class KeysTest {
     /** Runs the block of the manual that has a line, and returns the output of each command. Only a dry run may fail. */
     private List<String> runBlock(String line) throws IOException {
         String block = Arrays.stream(
-                        Files.readString(Path.of("../docs/guides/secrets.md")).split("```\n", -1))
+                        Files.readString(Path.of("../docs/guides/keys.md")).split("```\n", -1))
                 .filter(part -> part.startsWith(line))
                 .findFirst()
                 .orElseThrow();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/guides/secrets.md. {@link SecretOptionsTest} runs those on marks, and {@link KeysTest} those on keys. */
+/** Runs the commands of docs/guides/secrets.md. {@link SecretOptionsTest} runs those on marks. */
 class SecretsManualTest {
 
     private static final String PROTO = """
