@@ -63,7 +63,7 @@ class ManualLinksTest {
     void theIndexListsEveryPage() throws IOException {
         Path index = CHECKOUT.resolve("docs/README.md");
         List<Path> pages = new ArrayList<>(files(CHECKOUT.resolve("docs"), ".*\\.md"));
-        pages.removeIf(page -> page.equals(index) || page.startsWith(CHECKOUT.resolve("docs/decisions")));
+        pages.remove(index);
 
         assertThat(links(index)).map(link -> file(index, link)).containsAll(pages);
     }

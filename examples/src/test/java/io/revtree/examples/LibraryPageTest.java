@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.examples.access.Adapter;
+import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of the manual's page about the library, and checks that the page shows the same code. */
+/** Runs the examples of the library in its guide and in the README, and checks that the pages show the same code. */
 class LibraryPageTest {
 
     private static final Path LIBRARY = Path.of("../docs/guides/library.md");
@@ -65,6 +66,28 @@ class LibraryPageTest {
         assertThat(testedExample("first") + "}")
                 .isEqualToIgnoringWhitespace(between(blocks[1], "", "```\n").replace("\"rocksdb:./inventory\"", "url"));
         assertThat(testedExample("second")).isEqualToIgnoringWhitespace(between(blocks[2], "", "```\n"));
+    }
+
+    @Test
+    void theExampleOfTheReadmeReadsTheEarlierState(@TempDir Path folder) throws IOException {
+        String url = "rocksdb:" + folder.resolve("inventory");
+        // begin of the README example
+        try (KvStore store = KvStores.open(url); // with store-redis: "redis://db/inventory"
+                ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance())) {
+            root.put(
+                    "/devices/olt-01",
+                    Device.newBuilder().setId("olt-01").setVlan(7).build()); // one commit
+            root.put(
+                    "/devices/olt-01",
+                    Device.newBuilder().setId("olt-01").setVlan(8).build());
+            Device before = root.at("main~1").get("/devices/olt-01", Device.class); // has VLAN 7
+            // end of the README example
+            assertThat(before.getVlan()).isEqualTo(7);
+        }
+
+        String shown = between(Files.readString(Path.of("../README.md")), "```java\n", "```\n");
+        assertThat(testedExample("README") + "}")
+                .isEqualToIgnoringWhitespace(shown.replace("\"rocksdb:./inventory\"", "url"));
     }
 
     private static String testedExample(String which) throws IOException {
