@@ -16,6 +16,8 @@ import org.rocksdb.RocksObject;
 /**
  * The options of RocksDB, chosen for blobs of 0.1 to 4 KB with random keys of 32 bytes that are nearly always found.
  * They also limit the memory and the open files of RocksDB.
+ *
+ * <p>Blob files are off, because they slow reads by key. Pipelined and unordered writes gain nothing here.
  */
 final class DatabaseOptions implements AutoCloseable {
 
