@@ -268,7 +268,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- The issuer and the browser for tests, which those of the command line use too. -->
+            <!-- The classes that the tests of the command line use too. -->
             <goals>
               <goal>test-jar</goal>
             </goals>
@@ -278,6 +278,7 @@
                 <include>**/TestIssuer*.class</include>
                 <include>**/Browser*.class</include>
                 <include>**/Chromium*.class</include>
+                <include>**/GeneratedTables.class</include>
               </includes>
             </configuration>
           </execution>

@@ -70,7 +70,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** The subcommands of {@code revtree}, in the groups and the order in which the help lists them. */
 final class Commands {
 
-    private static final List<Group> GROUPS = List.of(
+    static final List<Group> GROUPS = List.of(
             new Group("Start")
                     .with("demo", DemoCommand.class)
                     .with("init", InitCommand.class)
@@ -172,7 +172,7 @@ final class Commands {
     }
 
     /** A heading of the help and its commands. Their names are repeated here, since reading all annotations would slow the start. */
-    private record Group(String title, Map<String, Class<?>> commands) {
+    record Group(String title, Map<String, Class<?>> commands) {
 
         Group(String title) {
             this(title, new LinkedHashMap<>());

@@ -50,8 +50,8 @@ public final class DeadlineMetrics implements AutoCloseable {
                 registry.config().clock(),
                 StatusReader.WAIT);
         this.gauges = List.of(
-                gauge("waiting", "Commits that wait for a confirmation, also overdue ones", status -> true),
-                gauge("overdue", "Unconfirmed commits that should have been taken back", DeadlineStatus::isOverdue));
+                gauge("waiting", "Commits that wait for a confirmation, including overdue ones", status -> true),
+                gauge("overdue", "Unconfirmed commits that should have been rolled back", DeadlineStatus::isOverdue));
     }
 
     private Meter gauge(String figure, String description, Predicate<DeadlineStatus> counts) {

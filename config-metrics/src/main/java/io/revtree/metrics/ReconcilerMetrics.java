@@ -94,13 +94,23 @@ public final class ReconcilerMetrics implements AutoCloseable {
     private List<Meter> register(String name) {
         return List.of(
                 gauge(name, "targets", null, "Targets of the reconciler", ReconcilerStatus::targets),
-                gauge(name, "due", null, "Targets that need a call, also failing ones", ReconcilerStatus::due),
+                gauge(name, "due", null, "Due targets, including running and failing ones", ReconcilerStatus::due),
                 gauge(name, "failing", null, "Due targets whose last call failed", ReconcilerStatus::failing),
                 gauge(name, "drifted", null, "Targets with reported drift", ReconcilerStatus::drifted),
-                gauge(name, "oldest.due", "seconds", "Time for which the oldest due target has been due", this::age),
-                gauge(name, "paused", null, "1 if the reconciler is paused", status -> isSet(status.paused())),
-                gauge(name, "running", null, "1 if an instance holds the lease", status -> isSet(status.instance())),
-                gauge(name, "problem", null, "1 if the targets cannot be compared", status -> isSet(status.problem())));
+                gauge(name, "oldest.due", "seconds", "How long the oldest due target has waited, or 0", this::age),
+                gauge(
+                        name,
+                        "paused",
+                        null,
+                        "1 if an operator or a brake has paused it",
+                        status -> isSet(status.paused())),
+                gauge(name, "running", null, "1 if an instance is running", status -> isSet(status.instance())),
+                gauge(
+                        name,
+                        "problem",
+                        null,
+                        "1 if the targets cannot be compared with the branch",
+                        status -> isSet(status.problem())));
     }
 
     private Meter gauge(

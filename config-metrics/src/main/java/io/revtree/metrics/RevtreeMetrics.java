@@ -73,11 +73,11 @@ public final class RevtreeMetrics implements ConfigObserver {
                 .tags(this.tags)
                 .register(registry);
         this.conflicts = Counter.builder("revtree.conflicts")
-                .description("Places that two sides changed differently")
+                .description("Places that both sides of a merge changed differently")
                 .tags(this.tags)
                 .register(registry);
         this.refusals = Counter.builder("revtree.check.refusals")
-                .description("Commits that were refused, because rules or checks reported violations")
+                .description("Commits that rules or checks refused, not counting previews")
                 .tags(this.tags)
                 .register(registry);
         // These exist from the start, or an alert would miss the first increase.
@@ -88,34 +88,34 @@ public final class RevtreeMetrics implements ConfigObserver {
         this.confirmed = deadlineCounter("confirmed");
         this.rolledBack = deadlineCounter("taken_back");
         FunctionCounter.builder("revtree.cache.misses", this, metrics -> metrics.now(RootStatistics::cacheMisses))
-                .description("Objects that were read from the store, because the cache did not have them")
+                .description("Objects that had to be read from the store")
                 .tags(this.tags)
                 .register(registry);
         gauge(
                 "revtree.cache.size",
                 "bytes",
-                "Heap of the cache for stored objects",
+                "Heap that the object cache uses",
                 metrics -> metrics.now(RootStatistics::cacheBytes));
         gauge(
                 "revtree.listeners.behind",
                 "commits",
-                "Commits that the slowest listener has yet to hear of",
+                "Commits that the slowest listener has not received",
                 metrics -> metrics.now(RootStatistics::commitsBehind));
         gauge(
                 "revtree.commits.kept",
                 null,
-                "Commits that the last prune of this root kept",
+                "Commits that the last prune of this process kept",
                 metrics -> metrics.commitsKept);
         gauge(
                 "revtree.objects.kept",
                 null,
-                "Objects that the last collection of this root kept",
+                "Objects that the last garbage collection of this process kept",
                 metrics -> metrics.objectsKept);
     }
 
     private Counter deadlineCounter(String outcome) {
         return Counter.builder("revtree.deadlines.ended")
-                .description("Commits with a deadline that were confirmed or taken back")
+                .description("Commits with a deadline that were confirmed or rolled back")
                 .tags(tags)
                 .tag("outcome", outcome)
                 .register(registry);
@@ -167,7 +167,7 @@ public final class RevtreeMetrics implements ConfigObserver {
     @Override
     public void storeCalled(StoreOperation operation, Duration time, @Nullable Throwable fault) {
         Timer.builder("revtree.store.calls")
-                .description("Time that calls of the store took")
+                .description("Duration of calls to the store")
                 .tags(tags)
                 .tag("operation", name(operation))
                 .tag("outcome", fault == null ? "success" : kind(fault))
@@ -230,7 +230,7 @@ public final class RevtreeMetrics implements ConfigObserver {
 
     private void failed(String where) {
         Counter.builder("revtree.failures")
-                .description("Failures in the background, which no caller could catch")
+                .description("Background failures of a hook, a listener or a watch")
                 .tags(tags)
                 .tag("where", where)
                 .register(registry)

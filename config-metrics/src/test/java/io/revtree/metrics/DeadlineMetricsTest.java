@@ -12,14 +12,8 @@ import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,17 +88,6 @@ class DeadlineMetricsTest {
                         "revtree_deadlines_ended_total{outcome=\"confirmed\"} 1.0",
                         "revtree_deadlines_ended_total{outcome=\"taken_back\"} 2.0",
                         "revtree_unconfirmed_waiting 0.0");
-    }
-
-    @Test
-    void thePageAndItsAlertRulesUseTheNamesOfAScrape() throws IOException {
-        List<String> names = Pattern.compile("revtree_(unconfirmed|deadlines)\\w+(\\{.*?})?")
-                .matcher(Files.readString(Path.of("../docs/operations/metrics.md")))
-                .results()
-                .map(MatchResult::group)
-                .toList();
-
-        assertThat(scrape()).contains(names.toArray(String[]::new));
     }
 
     @Test

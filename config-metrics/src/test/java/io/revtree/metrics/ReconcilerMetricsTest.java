@@ -16,13 +16,9 @@ import io.revtree.status.ReconcilerStatus;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.StoreUnavailableException;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -30,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +35,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class ReconcilerMetricsTest {
 
-    private static final Path PAGE = Path.of("../docs/operations/metrics.md");
     private static final String COUNT = "revtree_reconcilers";
 
     private final KvStore store = KvStores.open("memory:");
@@ -186,26 +180,5 @@ class ReconcilerMetricsTest {
         scrapeUntil(push(0, 0, 0, 0, 0));
         metrics.close();
         assertThat(registry.getMeters()).isEmpty();
-    }
-
-    @Test
-    void thePageAndItsAlertRulesUseTheNamesOfAScrape() throws IOException {
-        start("push").close();
-        List<String> names = scrapeUntil(push(0, 0, 0, 0, 0)).keySet().stream()
-                .map(name -> name.replace(" push", ""))
-                .toList();
-        String page = Files.readString(PAGE);
-        assertThat(found("(?<=\\| `)revtree_reconciler\\w+", page)).containsExactlyInAnyOrderElementsOf(names);
-        String rules = found("(?s)```yaml.*?```", page).get(0);
-        assertThat(found("revtree_\\w+", rules)).isNotEmpty().isSubsetOf(names);
-        assertThat(found("(?<=\\$labels\\.)\\w+", rules)).isSubsetOf("job", "instance", "reconciler");
-    }
-
-    private static List<String> found(String pattern, String text) {
-        return Pattern.compile(pattern)
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
-                .toList();
     }
 }

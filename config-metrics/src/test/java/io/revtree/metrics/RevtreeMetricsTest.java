@@ -7,8 +7,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.MergeConflictException;
@@ -19,22 +17,13 @@ import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Metrics of a tree in use. */
 class RevtreeMetricsTest {
 
-    private static final Path PAGE = Path.of("../docs/operations/metrics.md");
     private static final String ADAPTER = "/adapters/a";
 
     private final KvStore store = KvStores.open("memory:");
@@ -147,28 +136,5 @@ class RevtreeMetricsTest {
                     .isPositive();
             assertThat(registry.get("revtree.listeners.behind").gauge().value()).isZero();
         }
-    }
-
-    @Test
-    void thePageListsTheNamesThatPrometheusGetsOfATree() throws IOException {
-        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        try (ConfigRoot root = open(registry)) {
-            use(root);
-            registry.counter("revtree.failures", "tree", "inventory", "where", "listener");
-            Set<String> names = found("(?m)^# TYPE (\\S+) ", registry.scrape());
-            assertThat(names).contains("revtree_commits_seconds", "revtree_cache_misses_total");
-            assertThat(found("`(revtree_(?!server_|reconciler|unconfirmed)\\w+)`", Files.readString(PAGE)))
-                    .containsExactlyInAnyOrderElementsOf(names.stream()
-                            .filter(name -> !name.endsWith("_max"))
-                            .toList());
-        }
-    }
-
-    private static Set<String> found(String pattern, String text) {
-        return Pattern.compile(pattern)
-                .matcher(text)
-                .results()
-                .map((MatchResult match) -> match.group(1))
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

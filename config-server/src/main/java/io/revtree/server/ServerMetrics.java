@@ -80,7 +80,7 @@ public final class ServerMetrics {
 
     private Timer requestTimer(List<String> tags) {
         return Timer.builder("revtree.server.requests")
-                .description("Time that requests took")
+                .description("Duration of requests; for a watch, the time to open it")
                 .tags("method", tags.get(0), "route", tags.get(1), "status", tags.get(2))
                 .register(registry);
     }
@@ -93,7 +93,7 @@ public final class ServerMetrics {
 
     private Timer callTimer(List<String> tags) {
         return Timer.builder("revtree.server.grpc.calls")
-                .description("Time that gRPC calls took")
+                .description("Duration of gRPC calls")
                 .tags("method", tags.get(0), "status", tags.get(1))
                 .register(registry);
     }

@@ -77,7 +77,7 @@ class OpenApiTest {
     }
 
     /** One method of one path. */
-    private record Operation(String path, String method, JsonObject description) {
+    record Operation(String path, String method, JsonObject description) {
 
         List<JsonObject> parameters(String in) {
             List<JsonObject> found = new ArrayList<>();
@@ -151,7 +151,7 @@ class OpenApiTest {
         return found;
     }
 
-    private static Stream<Operation> operations() {
+    static Stream<Operation> operations() {
         return DESCRIPTION.getAsJsonObject("paths").entrySet().stream()
                 .flatMap(path -> path.getValue().getAsJsonObject().entrySet().stream()
                         .map(method -> new Operation(

@@ -103,22 +103,31 @@ class OperationTableTest {
         return OperationType.all();
     }
 
-    @Test
-    void eachRouteHasAGrpcMethodOrAReasonAndEachMethodARoute() {
-        Map<String, String> methods = new HashMap<>();
-        OTHER_ROUTES.lines().map(line -> line.split("  +", 2)).forEach(row -> methods.put(row[0], row[1]));
+    /** Returns the gRPC methods of each route, by the route's method and path. */
+    static Map<String, List<String>> grpcMethods() {
+        Map<String, List<String>> methods = new HashMap<>();
+        OTHER_ROUTES
+                .lines()
+                .map(line -> line.split(" +", 3))
+                .forEach(row -> methods.put(
+                        row[0] + " " + row[1],
+                        row[2].startsWith("none: ") ? List.of() : List.of(row[2].split(" ", -1))));
         operations().stream()
                 .map(OperationType::served)
-                .forEach(each -> methods.put(each.method() + " " + each.path(), each.rpc()));
+                .forEach(each -> methods.put(each.method() + " " + each.path(), List.of(each.rpc())));
+        return methods;
+    }
+
+    @Test
+    void eachRouteHasAGrpcMethodOrAReasonAndEachMethodARoute() {
+        Map<String, List<String>> methods = grpcMethods();
 
         try (ServedNetwork network = new ServedNetwork()) {
             assertThat(OpenApiTest.routes(network.root).all())
                     .map(route -> route.method() + " " + route.path())
                     .containsExactlyInAnyOrderElementsOf(methods.keySet());
         }
-        assertThat(methods.values().stream()
-                        .filter(names -> !names.startsWith("none: "))
-                        .flatMap(names -> Stream.of(names.split(" ", -1))))
+        assertThat(methods.values().stream().flatMap(List::stream))
                 .hasSameElementsAs(TREE.getMethods().stream()
                         .map(method -> method.getName())
                         .toList());

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "token",
         description = {
-            "Make a token with which a person or program calls revtree serve, and print it.",
+            "Create and print a token for revtree serve, or revoke one with -d.",
             "The file keeps only a hash of it. A new token replaces the earlier one of the same name. The command calls"
                     + " no server; those that use the file notice at once.",
             "To list the tokens, read the file: each line has a role, a hash and a name."

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "rollback",
         description = {
-            "Take back a commit that waits for its confirmation.",
+            "Roll back a commit that waits for its confirmation.",
             "The command prints the id of the new commit.",
             "Values that others have changed since stay, and are listed on stderr. The exit code is 1 if the commit was"
                     + " confirmed before; use revert for such a commit. Afterwards, other commits that are overdue are"

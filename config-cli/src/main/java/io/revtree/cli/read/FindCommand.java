@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "find",
         description = {
-            "Print the nodes whose paths match a pattern.",
+            "Print the nodes that match a pattern and field values, or that contain a text.",
             "Each node is one line: the path, a tab, and the node's own fields.",
             "With FIELD=VALUE, only nodes with these values are printed.",
             "With --text, print the nodes that have a text in a key or in a value at any depth: the path, the field"

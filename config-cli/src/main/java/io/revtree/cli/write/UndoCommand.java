@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         description = {
-            "Take back the newest change of a subtree or a field.",
+            "Undo the newest change of a subtree or a field.",
             "The command takes back what the newest commit that changed this place did there, and prints the id of"
                     + " the new commit.",
             "A note on stderr names the commit that is taken back. What it did elsewhere stays. Another undo goes one"

@@ -48,7 +48,7 @@ public interface DeadlineOperations {
             @Bind({ADDED, NO_PROTO}) boolean mayDecide) {}
 
     /**
-     * Returns the state of a commit with a deadline, also after it has ended. The outcomes of the last 100 such commits are remembered.
+     * Returns the state of a commit with a deadline, even after its end. The outcomes of the last 100 such commits are remembered.
      *
      * @param rev the commit; by default the caller's only waiting one
      */
@@ -61,7 +61,7 @@ public interface DeadlineOperations {
     }
 
     /**
-     * Lets a waiting commit stay. The answer is 409 if the commit is rolled back. Confirming again does nothing.
+     * Confirms a waiting commit. The answer is 409 if the commit is rolled back. Confirming again does nothing.
      *
      * @param rev the commit; by default the caller's only waiting one
      */

@@ -76,7 +76,7 @@ public interface ProposalOperations {
     }
 
     /**
-     * Returns a proposal with its approvals, and with one page of all its changes or of one group.
+     * Returns a proposal with its approvals and a page of its changes.
      *
      * @param offset the number of changes to skip
      * @param group the position of the group whose changes are shown
@@ -128,7 +128,7 @@ public interface ProposalOperations {
             @Bind(NO_PROTO) @Nullable Summary summary) {}
 
     /**
-     * Approves one change of a proposal. The answer is 409 with the present change if that is not the expected one.
+     * Approves the change whose id is in {@code expect}. The answer is 409 with the present change if that is not the expected one.
      *
      * @param expect the {@code change_id} that the approver has seen
      */
@@ -157,7 +157,7 @@ public interface ProposalOperations {
     }
 
     /**
-     * Makes the merge commit of a proposal. The commit has the deadline of the proposal. Landing again answers {@code unchanged}.
+     * Merges a proposal. The commit has the deadline of the proposal. Landing again answers {@code unchanged}.
      *
      * @param expect the id of the only change that may land; by default any that has its approvals. For another change, the answer is 409
      *     with that change

@@ -85,7 +85,7 @@ public interface ReconcilerOperations {
     }
 
     /**
-     * Returns one page of the targets of a reconciler, in the order of their paths.
+     * Returns a page of targets, sorted by path.
      *
      * @param below selects the targets at or below this path
      * @param pending whether applied targets are left out
@@ -114,7 +114,7 @@ public interface ReconcilerOperations {
             @Bind(field = "targets") List<TargetStatus> items,
             @Nullable NextPage next) implements NextPage.Paged {}
 
-    /** Returns a target with the changes that it has not got yet. */
+    /** Returns a target with its unapplied changes. */
     @Served(rpc = "GetTarget", method = "GET", path = "/v1/reconcilers/{name}/target", role = READ)
     record GetTarget(
             @Bind(REQUIRED) String name,
@@ -151,7 +151,7 @@ public interface ReconcilerOperations {
             List<String> changedReads) {}
 
     /**
-     * Returns how far commits have arrived at the targets of a reconciler.
+     * Counts the targets that still wait for given commits.
      *
      * @param rev 1 to {@value #REVISIONS_MAX} revisions, such as {@code main}
      */
@@ -202,7 +202,7 @@ public interface ReconcilerOperations {
     /** The number of targets that have become due. */
     record RetryCount(long retried) {}
 
-    /** Stops new calls of a reconciler, in the name of the caller. Open calls go on. */
+    /** Pauses a reconciler, and records the caller's name. Open calls go on. */
     @Served(rpc = "PauseReconciler", method = "POST", path = "/v1/reconcilers/{name}/pause", role = ADMIN)
     record PauseReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
         @Override
@@ -212,7 +212,7 @@ public interface ReconcilerOperations {
         }
     }
 
-    /** Ends a pause, also that of a brake. */
+    /** Resumes a paused reconciler. */
     @Served(rpc = "ResumeReconciler", method = "POST", path = "/v1/reconcilers/{name}/resume", role = ADMIN)
     record ResumeReconciler(@Bind(REQUIRED) String name) implements Operation<ReconcilerStatus> {
         @Override

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public interface TreeOperations {
 
     /**
-     * Returns one page of the nodes that match a pattern, in the order of their paths.
+     * Finds nodes by a pattern and field values, sorted by path.
      *
      * @param pattern the pattern of the paths, such as {@code /devices/*}
      * @param where fields and their values, as in {@code vlan=7}; all must be true
@@ -77,7 +77,7 @@ public interface TreeOperations {
             implements NextPage.Paged {}
 
     /**
-     * Returns one part of the search for a text in keys and values. One request searches at most 10,000 nodes or 2 MiB. Its answer can be
+     * Searches keys and values for a text. One request searches at most 10,000 nodes or 2 MiB. Its answer can be
      * short or empty and still have a next part.
      *
      * @param text a part of a key or value, in upper or lower case, such as {@code olt}. It has at most {@value TextSearch#TEXT_MAX}
@@ -147,7 +147,7 @@ public interface TreeOperations {
     record ListedDivergence(String rev, @Bind(INLINE) Divergence divergence) {}
 
     /**
-     * Keeps a commit from prunes, as the base of a folder that was exported from it. It is kept until the folder is applied or exported
+     * Protects the base commit of an exported folder from pruning. It is kept until the folder is applied or exported
      * again.
      *
      * @param name the name of the folder, such as {@code config}
@@ -176,7 +176,7 @@ public interface TreeOperations {
     record KeptExport(boolean isKept) {}
 
     /**
-     * Returns the caller's rights at a path and its children, so that a client offers only what may be done.
+     * Returns the caller's rights at a path and its children. A client can use them to offer only permitted actions.
      *
      * @param path the path, which need not exist
      * @param branch the branch, which need not exist; by default the served one
