@@ -805,7 +805,7 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- The plugin of io.github.ascopes is better maintained, but needs Maven 3.9; Debian 12 has 3.8.7. -->
+          <!-- The plugin of io.github.ascopes is better maintained, but its current releases need Maven 3.9; Debian 12 has 3.8.7. -->
           <groupId>org.xolstice.maven.plugins</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${version.plugin.protobuf}</version>

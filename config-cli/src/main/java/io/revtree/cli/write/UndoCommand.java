@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "undo",
         description = {
             "Undo the newest change of a subtree or a field.",
-            "The command takes back what the newest commit that changed this place did there, and prints the id of"
+            "The command reverses what the newest commit that changed this place did there, and prints the id of"
                     + " the new commit.",
             "A note on stderr names the commit that is taken back. What it did elsewhere stays. Another undo goes one"
                     + " commit further back; to take back an undo, use revert."

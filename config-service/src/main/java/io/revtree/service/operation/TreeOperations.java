@@ -147,8 +147,7 @@ public interface TreeOperations {
     record ListedDivergence(String rev, @Bind(INLINE) Divergence divergence) {}
 
     /**
-     * Protects the base commit of an exported folder from pruning. It is kept until the folder is applied or exported
-     * again.
+     * Protects the base commit of an exported folder from pruning. It is kept until the folder is applied or exported again.
      *
      * @param name the name of the folder, such as {@code config}
      * @param rev the exported commit, such as {@code main}
