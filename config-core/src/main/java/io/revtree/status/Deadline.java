@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The time within which a commit must be confirmed, or else is taken back. Immutable.
  *
- * @param within from a second to {@link #LONGEST}, counted from the commit
+ * @param within from a second to a day, counted from the commit
  * @param reconciler the reconciler that confirms the commit by applying it; null if only a caller does
  */
 public record Deadline(Duration within, @Nullable String reconciler) {

@@ -63,7 +63,8 @@ public final class RocksDbStoreProvider implements KvStoreProvider {
      * Makes a backup of a store that this process has open, while it is read and written. The backup is a store of its
      * own, with everything that was acknowledged before the call: to restore it, put the folder in the place of the lost
      * one, or open it with {@code rocksdb:FOLDER}. All checksums are compared before this method returns. The
-     * refs {@code leases/…} are left out, so that the reconcilers of a restored tree are paused.
+     * refs {@code leases/…} are left out, so that the reconcilers of a restored tree are paused. So are deadlines: a commit that
+     * waits for its confirmation is permanent in the backup. Unlike {@code revtree backup}, this method does not tag such commits.
      *
      * <p>On the file system of the store, the backup shares the store's files, and takes little space at first. Only a
      * folder on another disk survives the loss of the disk.
