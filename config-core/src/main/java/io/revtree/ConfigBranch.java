@@ -14,6 +14,7 @@ import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.commit.write.BranchWriter;
+import io.revtree.internal.commit.write.MigrationCommit;
 import io.revtree.internal.commit.write.PreparedMerge;
 import io.revtree.internal.commit.write.PreparedPatch;
 import io.revtree.internal.history.index.HistoryIndex;
@@ -30,6 +31,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -372,6 +374,35 @@ public class ConfigBranch extends TreeEditor {
     public PreparedCommit prepareUpgradeSchema(String message) {
         checkOpen();
         return writer.schemaUpgrade(message, () -> parts.schemaChanged(name()));
+    }
+
+    /**
+     * Gives this branch a schema without some fields, and removes their values, in one commit. The numbers of the fields can never be
+     * used again. A program with the older schema goes on until it sets one of them; programs of release 0.3 stop.
+     *
+     * @param migration the new schema, and the fields whose values may be lost
+     * @return the new commit, or the head if the schema is stored already
+     * @throws SchemaMismatchException if a removed field has values and is not dropped, if the new schema changes a type, a key or a
+     *     secret, or if the tree has format version 1
+     * @throws DeadlineException if a commit of this branch is not confirmed
+     * @throws ReconcilerException if a reconciler would get other input and is not paused, or would lose its targets
+     * @throws RuleViolationException if the result breaks a rule
+     */
+    public Commit migrate(Migration migration) {
+        return prepareMigration(migration, nodes -> {}).submit().commit();
+    }
+
+    /**
+     * Prepares a {@linkplain #migrate migration} for a preview or a commit.
+     *
+     * @param migration the new schema, and the fields whose values may be lost
+     * @param progress receives the number of nodes that were read so far
+     * @return the migration, which has not read anything yet
+     */
+    public PreparedMigration prepareMigration(Migration migration, LongConsumer progress) {
+        checkOpen();
+        return new MigrationCommit(
+                writer, migration.schema().tree(), migration.drops(), progress, () -> parts.schemaChanged(name()));
     }
 
     /**

@@ -27,6 +27,7 @@ import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.PartialEdit;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.status.Deadline;
@@ -292,9 +293,16 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         CommitObject from = repository.find(revision);
         return repository.reading(from, () -> {
             Tree then = Projection.of(repository.tree(from).in(edited().context()), visible());
-            Node old = then.find(at);
-            if (old == null || !(worktree.filter() instanceof EditSealer sealer)) {
+            Node stored = then.find(at);
+            if (stored == null) {
                 return then.read(at, 0);
+            }
+            ForwardConversion conversion = repository
+                    .schemas()
+                    .conversion(from.schema(), base().commit().schema());
+            Node old = conversion == null ? stored : conversion.ownFields(then, at, stored);
+            if (!(worktree.filter() instanceof EditSealer sealer)) {
+                return old.message();
             }
             LazyPath node = LazyPath.of(then, at);
             sealer.secrets().in(node, old).forEach(sealer.sealing()::noteRecalled);

@@ -3,8 +3,10 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.SessionRefs;
+import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.workflow.ledger.Ledger;
+import java.util.List;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
 final class CoreBridge implements Bridge {
@@ -12,6 +14,12 @@ final class CoreBridge implements Bridge {
     @Override
     public TreeSchema compiled(Schema schema) {
         return schema.tree();
+    }
+
+    @Override
+    public Schema migrated(Schema stored, Schema newer, List<String> drops) {
+        return Schema.ofStored(
+                SchemaMigration.of(stored.tree(), newer.tree(), drops).result());
     }
 
     @Override

@@ -89,6 +89,7 @@ class PackageOrderTest {
             "CoreBridge",
             "FilePatterns",
             "JsonPatch",
+            "Migration",
             "ProposedCommit",
             "Resync",
             "RetriedTransaction",

@@ -7,16 +7,22 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Schema;
+import io.revtree.SchemaChange;
+import io.revtree.internal.commit.repository.PatternBinding;
 import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
+import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.internal.proto.value.LeafDiff;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.workflow.ledger.Ledger;
 import java.lang.reflect.Constructor;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The operations of the public classes that only Revtree's own modules may call. Here they add no public name, which would be for ever. */
 @SuppressWarnings("exports") // each module sees the results that it needs
@@ -54,6 +60,29 @@ public interface Bridge {
     /** Returns whether a newer schema gives a field or an enum value another name. */
     static boolean renames(Schema older, Schema newer) {
         return SchemaChanges.renames(CORE.compiled(older), CORE.compiled(newer));
+    }
+
+    /** Returns the changes between two stored schemas. */
+    static List<SchemaChange> changes(Schema older, Schema newer) {
+        return SchemaEvolution.changes(CORE.compiled(older), CORE.compiled(newer));
+    }
+
+    /** Returns the schema that a tree with a stored one has after a migration, or throws as the migration would. */
+    Schema migrated(Schema stored, Schema newer, List<String> drops);
+
+    /** Returns whether a schema that was read from a store has migrations. That of a client never has. */
+    static boolean hasMigrations(Schema schema) {
+        return !CORE.compiled(schema).migrations().isEmpty();
+    }
+
+    /** Returns whether a stored schema has a migration that another one lacks. */
+    static boolean bringsMigration(Schema from, Schema to) {
+        return !CORE.compiled(from).migrations().includes(CORE.compiled(to).migrations());
+    }
+
+    /** Returns the full name of the removed field into which a pattern leads; null if there is none. */
+    static @Nullable String removedFieldIn(Schema schema, String pattern) {
+        return Objects.toString(PatternBinding.removedFieldIn(CORE.compiled(schema), PathPattern.parse(pattern)), null);
     }
 
     /** Registers a reconciler, and returns its records. */

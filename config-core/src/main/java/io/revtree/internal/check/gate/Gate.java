@@ -77,7 +77,8 @@ public final class Gate {
      */
     public ConfigPreview preview(Candidate commit) {
         Findings findings = findings(commit);
-        List<ConfigChange> changes = secrets.changesWithoutPlain(commit.schemaAfter(), commit.before(), commit.after());
+        List<ConfigChange> changes =
+                secrets.changesWithoutPlain(commit.schemaAfter(), commit.compared(), commit.after());
         SchemaPair schemas = checks.rules().schemasOf(commit);
         return new ConfigPreview(
                 changes,
@@ -86,14 +87,15 @@ public final class Gate {
                 findings.count(),
                 changeId(commit),
                 schemas.changes(),
-                schemas.moves(commit.before(), commit.after(), changes.size()));
+                schemas.moves(commit.compared(), commit.after(), changes.size()));
     }
 
     /** Hashes by the linked schema: the program's may have other names, or lack children that a merge changes. */
     public ChangeId changeId(Candidate commit) {
         TreeContext types = linked.apply(commit.schemaAfter());
-        Tree before = commit.before().in(types, stored.get());
         Tree after = commit.after().in(types, stored.get());
+        Tree before =
+                commit.compared() == commit.after() ? after : commit.compared().in(types, stored.get());
         TreeSecrets sealed = secrets.of(commit.schemaAfter());
         return ChangeHash.of(
                 storeId,

@@ -85,7 +85,8 @@ public final class Branch {
             String name,
             byte[] value,
             CommitFollower follower,
-            Supplier<DeadlineGuard> deadlines) {
+            Supplier<DeadlineGuard> deadlines,
+            MigrationGuard migrations) {
         this.deadlines = deadlines;
         this.follower = follower;
         this.repository = repository;
@@ -93,7 +94,12 @@ public final class Branch {
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
         this.headReader = new HeadReader(repository, name);
-        this.drafter = new Drafter(repository, name, this::head, this::limited);
+        this.drafter = new Drafter(
+                repository,
+                name,
+                this::head,
+                this::limited,
+                (head, tree, schema) -> migrations.admit(this, head, tree, schema));
         this.groupCommit = new GroupCommit(
                 name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
         this.scheduler = new FairScheduler(repository, name, groupCommit, headReader, this::refresh);

@@ -10,6 +10,8 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.graph.MergeBases;
 import io.revtree.internal.commit.graph.PruneRetry;
+import io.revtree.internal.commit.repository.ForwardMerge;
+import io.revtree.internal.commit.repository.ForwardMerge.Side;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
@@ -102,12 +104,17 @@ public final class BranchMerge implements CommitAttempt {
                 .schemas()
                 .merged(bases.stream().map(CommitObject::schema).toList(), ours.schema(), from.schema());
         Tree ourTree = into.treeOf(head, repository.context(schema));
-        List<Tree> baseTrees =
-                bases.stream().map(base -> repository.ancestor(base, ourTree)).toList();
+        List<Side> baseSides = bases.stream()
+                .map(base -> new Side(repository.ancestor(base, ourTree), base.schema()))
+                .toList();
+        ForwardMerge merge = new ForwardMerge(
+                repository, schema, repository.merger(schema, keys, into.head().commit(), from));
         return new BranchUpdate.Merge(
-                repository
-                        .merger(schema, keys, into.head().commit(), from)
-                        .of(baseTrees, ourTree, theirs.in(ourTree.context()), decide)
+                merge.of(
+                                baseSides,
+                                new Side(ourTree, ours.schema()),
+                                new Side(theirs.in(ourTree.context()), from.schema()),
+                                decide)
                         .orThrow()
                         .hash(),
                 from,

@@ -14,8 +14,11 @@ public sealed interface BranchUpdate {
     /** Returns the tree that the branch will have. */
     Tree tree();
 
-    /** Returns the schema that a merge or a fast-forward brings; else that of the head, which is given. */
+    /** Returns the schema that a migration, a merge or a fast-forward brings; else that of the head, which is given. */
     default BlobId schemaOr(BlobId head) {
+        if (this instanceof Migrate migrate) {
+            return migrate.schema;
+        }
         if (this instanceof Merge merge) {
             return Objects.requireNonNullElse(merge.schema, merge.merged.schema());
         }
@@ -43,6 +46,9 @@ public sealed interface BranchUpdate {
         }
         if (this instanceof Restart) {
             return new Restart(other);
+        }
+        if (this instanceof Migrate migrate) {
+            return new Migrate(other, migrate.converted, migrate.schema);
         }
         if (this instanceof Upgrade) {
             return new Upgrade(other);
@@ -72,6 +78,14 @@ public sealed interface BranchUpdate {
      * @param tree the tree of the commit
      */
     record Upgrade(Tree tree) implements BranchUpdate {}
+
+    /**
+     * New commit that gives the branch a schema without some fields. None is made if schema and tree equal those of the head.
+     *
+     * @param tree the tree of the commit
+     * @param converted the hashed tree of the head without the values of these fields; only hooks make the two trees differ
+     */
+    record Migrate(Tree tree, Tree converted, BlobId schema) implements BranchUpdate {}
 
     /**
      * New commit with two parents, the head and another commit. It is made even if the tree equals that of a parent.

@@ -29,6 +29,7 @@ public final class Branches {
     private final CommitFollower follower;
     private final ConcurrentMap<String, Branch> open = new ConcurrentHashMap<>();
     private volatile @Nullable DeadlineGuard deadlines;
+    private volatile MigrationGuard migrations = MigrationGuard.NONE;
 
     public Branches(Repository repository, CommitFollower follower) {
         this.follower = follower;
@@ -38,6 +39,11 @@ public final class Branches {
     /** Lets commits have deadlines. The guard is set afterwards, because it commits to these branches itself. */
     public void guardDeadlines(DeadlineGuard guard) {
         deadlines = guard;
+    }
+
+    /** Sets the preconditions of migrations, before any branch is opened. */
+    public void guardMigrations(MigrationGuard guard) {
+        migrations = guard;
     }
 
     /** Returns the deadlines of the tree's commits. */
@@ -73,7 +79,7 @@ public final class Branches {
                     "there is no branch '" + RefName.shown(name) + "'; there are " + names());
         }
         // Created outside of the map, which would block other branches while the store is read.
-        Branch opened = new Branch(repository, name, value, follower, this::deadlines);
+        Branch opened = new Branch(repository, name, value, follower, this::deadlines, migrations);
         Branch before = open.putIfAbsent(name, opened);
         return before == null ? opened : before;
     }

@@ -6,6 +6,7 @@ import io.revtree.Violation;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.Gate;
+import io.revtree.internal.check.gate.RemovedFieldCheck;
 import io.revtree.internal.check.gate.SecretCheck;
 import io.revtree.internal.check.hooks.TimeLimit;
 import io.revtree.internal.check.secrets.TreeSecrets;
@@ -13,6 +14,7 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.SkipChain;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.object.ObjectBatch;
@@ -38,6 +40,7 @@ final class Drafter {
     private final String branch;
     private final Supplier<BranchHead> landed;
     private final Gate gate;
+    private final MigrationAdmission migrations;
 
     /**
      * The state that an update gives the branch.
@@ -48,11 +51,23 @@ final class Drafter {
      */
     private record NextState(Tree tree, BlobId schema, boolean moves, List<Violation> ofSecrets) {}
 
+    /** The {@link MigrationGuard} of this branch. */
+    @FunctionalInterface
+    interface MigrationAdmission {
+        void admit(BranchHead head, Tree tree, BlobId schema);
+    }
+
     /**
      * @param landed returns the newest head that is known to be in the store
      * @param timeLimit runs checks within a commit
      */
-    Drafter(Repository repository, String branch, Supplier<BranchHead> landed, TimeLimit timeLimit) {
+    Drafter(
+            Repository repository,
+            String branch,
+            Supplier<BranchHead> landed,
+            TimeLimit timeLimit,
+            MigrationAdmission migrations) {
+        this.migrations = migrations;
         this.repository = repository;
         this.branch = branch;
         this.landed = landed;
@@ -83,8 +98,12 @@ final class Drafter {
 
     /** Returns the result that an update of a head would have at the gate. */
     ConfigPreview preview(BranchHead base, CommitInfo info, BranchUpdate wanted) {
-        return repository.reading(
-                base.commit(), () -> gate.preview(candidate(base, info, nextState(base, info, allowed(base, wanted)))));
+        return repository.reading(base.commit(), () -> {
+            BranchUpdate update = allowed(base, wanted);
+            NextState next = nextState(base, info, update);
+            checkMigrations(base, update, next);
+            return gate.preview(candidate(base, info, update, next));
+        });
     }
 
     /**
@@ -126,7 +145,10 @@ final class Drafter {
     ChangeId changeId(Draft draft, CommitInfo info) {
         BranchHead next = draft.next();
         return gate.changeId(candidate(
-                draft.base(), info, new NextState(next.tree(), next.commit().schema(), true, List.of())));
+                draft.base(),
+                info,
+                new BranchUpdate.Change(next.tree()),
+                new NextState(next.tree(), next.commit().schema(), true, List.of())));
     }
 
     /** Returns the tree that an update of a head would store. */
@@ -138,11 +160,12 @@ final class Drafter {
         BranchUpdate update = allowed(base, wanted);
         NextState next = nextState(base, info, update);
         if (update instanceof BranchUpdate.DeadlineEnd end) {
-            String body = end.body().apply(gate.findings(candidate(base, info, next)));
+            String body = end.body().apply(gate.findings(candidate(base, info, update, next)));
             return commit(base, info.saying(info.message() + body), next, end.merged());
         }
+        checkMigrations(base, update, next);
         if (!gate.isOpenTo(info, next.schema()) || !next.ofSecrets().isEmpty()) {
-            gate.pass(candidate(base, info, next));
+            gate.pass(candidate(base, info, update, next));
         }
         if (!next.moves()) {
             return Draft.unchanged(base);
@@ -153,6 +176,26 @@ final class Drafter {
         return update instanceof BranchUpdate.FastForward forward
                 ? fastForward(base, forward)
                 : commit(base, info, next, update.secondParent());
+    }
+
+    /** Refuses values in removed fields, and a migration for which the workflows of the branch are not ready. */
+    private void checkMigrations(BranchHead base, BranchUpdate update, NextState next) {
+        TreeSchema schema = repository.schemas().read(next.schema());
+        if (schema.migrations().isEmpty() || !next.moves()) {
+            return;
+        }
+        if (!(update instanceof BranchUpdate.FastForward)) {
+            RemovedFieldCheck.refuseValues(schema, compared(base, update, next), next.tree());
+        }
+        if (repository.schemas().bringsMigration(base.commit().schema(), next.schema())) {
+            migrations.admit(base, next.tree(), next.schema());
+        }
+    }
+
+    /** Returns the tree of the head with the types of the next state, and as a migration has converted it. */
+    private Tree compared(BranchHead base, BranchUpdate update, NextState next) {
+        Tree tree = update instanceof BranchUpdate.Migrate migrate ? migrate.converted() : base.tree();
+        return tree.in(next.tree().context(), landed.get().tree());
     }
 
     /** Makes a merge of a fast-forward if there are rules or checks: listeners would get each unchecked commit on its way. */
@@ -183,7 +226,7 @@ final class Drafter {
         } else {
             BlobId upgraded = update instanceof BranchUpdate.Upgrade
                     ? repository.schemas().upgraded(parent.schema())
-                    : parent.schema();
+                    : update.schemaOr(parent.schema());
             if (tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
                 return new NextState(base.tree(), upgraded, false, List.of());
             }
@@ -222,12 +265,13 @@ final class Drafter {
         return new NextState(sealed.tree(), schema, moves, sealed.violations());
     }
 
-    private Candidate candidate(BranchHead base, CommitInfo info, NextState next) {
+    private Candidate candidate(BranchHead base, CommitInfo info, BranchUpdate update, NextState next) {
         Tree before = base.tree().in(next.tree().context(), landed.get().tree());
         return new Candidate(
                 branch,
                 info,
                 before,
+                update instanceof BranchUpdate.Migrate ? compared(base, update, next) : before,
                 next.tree(),
                 base.commit().schema(),
                 next.schema(),

@@ -194,9 +194,15 @@ public final class SideBranch<S> {
     private Branch refreshedBranch(byte[] value) {
         Branch known = branch.get();
         if (known == null) {
-            Branch opened = new Branch(repository(), name, value, CommitFollower.NONE, () -> {
-                throw new IllegalStateException("a side commit has no deadline");
-            });
+            Branch opened = new Branch(
+                    repository(),
+                    name,
+                    value,
+                    CommitFollower.NONE,
+                    () -> {
+                        throw new IllegalStateException("a side commit has no deadline");
+                    },
+                    MigrationGuard.NONE);
             return Objects.requireNonNullElse(branch.compareAndExchange(null, opened), opened);
         }
         if (!Arrays.equals(value, known.head().value())) {

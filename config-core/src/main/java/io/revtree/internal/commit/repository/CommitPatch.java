@@ -3,8 +3,9 @@ package io.revtree.internal.commit.repository;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.RevisionNotFoundException;
-import io.revtree.internal.check.secrets.SecretMerge;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.ForwardMerge.Side;
 import io.revtree.internal.tree.path.HiddenChildren;
 import io.revtree.internal.tree.path.Tree;
 import java.util.List;
@@ -17,10 +18,10 @@ import java.util.function.Function;
  */
 public final class CommitPatch {
 
-    private final Tree before;
-    private final Tree after;
+    private final Side before;
+    private final Side after;
 
-    private CommitPatch(Tree before, Tree after) {
+    private CommitPatch(Side before, Side after) {
         this.before = before;
         this.after = after;
     }
@@ -29,6 +30,7 @@ public final class CommitPatch {
      * Reads the change of a commit.
      *
      * @throws RevisionNotFoundException if the commit created the tree, or if its parent was pruned
+     * @throws SchemaMismatchException if the commit has brought a migration
      */
     public static CommitPatch of(Repository repository, CommitObject commit) {
         CommitObject parent = repository.commits().ownParent(commit);
@@ -36,7 +38,13 @@ public final class CommitPatch {
             throw new RevisionNotFoundException(
                     "commit " + commit.id() + " created the tree; there is nothing before it to compare it with");
         }
-        return new CommitPatch(repository.tree(parent), repository.tree(commit));
+        if (repository.schemas().bringsMigration(parent.schema(), commit.schema())) {
+            throw new SchemaMismatchException("commit " + commit.id()
+                    + " has brought a migration, which is neither reverted nor cherry-picked; merge it, or change the schema"
+                    + " again. A removed field can come back with a new number");
+        }
+        return new CommitPatch(
+                new Side(repository.tree(parent), parent.schema()), new Side(repository.tree(commit), commit.schema()));
     }
 
     /** Returns the patch that reverts this one. */
@@ -47,12 +55,22 @@ public final class CommitPatch {
     /**
      * Applies the change to a tree.
      *
+     * @param merge has the schema of that tree
      * @param decide called for each place where the tree has another value than the commit found there
      * @throws io.revtree.MergeConflictException if conflicts are left
      */
-    public Tree applyTo(Tree head, SecretMerge merger, Function<Conflict, MergeChoice> decide) {
-        Tree merged = merger.of(List.of(before), head, after.in(head.context()), decide)
+    public Tree applyTo(Tree head, ForwardMerge merge, Function<Conflict, MergeChoice> decide) {
+        Tree merged = merge.of(
+                        List.of(typedLike(head, before)),
+                        new Side(head, merge.schema()),
+                        typedLike(head, after),
+                        decide)
                 .orThrow();
-        return HiddenChildren.refuse(head, merger.carried(head, merged), after.context());
+        return HiddenChildren.refuse(
+                head, merge.merger().carried(head, merged), after.tree().context());
+    }
+
+    private static Side typedLike(Tree head, Side side) {
+        return new Side(side.tree().in(head.context()), side.schema());
     }
 }

@@ -4,6 +4,8 @@ import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.schema.RemovedField;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -13,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Binds patterns to the newest schema that has their names, so that they outlast the renaming of a field. */
 public final class PatternBinding {
@@ -54,6 +57,26 @@ public final class PatternBinding {
             }
             throw e;
         }
+    }
+
+    /** Returns the field that a migration has removed, and into which a pattern leads; null if there is none, or the pattern fits. */
+    public static @Nullable RemovedField removedFieldIn(TreeSchema schema, PathPattern pattern) {
+        if (schema.migrations().isEmpty() || fits(pattern, schema.root())) {
+            return null;
+        }
+        List<String> segments = pattern.segments();
+        for (RemovedField field : schema.migrations().freed()) {
+            for (int at = 0; at < segments.size(); at++) {
+                PathPattern above = PathPattern.parse("/" + String.join("/", segments.subList(0, at)));
+                if (segments.get(at).equals(field.name())
+                        && fits(above, schema.root())
+                        && Tree.types(schema.root(), above).stream()
+                                .anyMatch(type -> type.getFullName().equals(field.message()))) {
+                    return field;
+                }
+            }
+        }
+        return null;
     }
 
     private static boolean fits(PathPattern pattern, NodeType root) {

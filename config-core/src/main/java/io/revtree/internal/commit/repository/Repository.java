@@ -312,7 +312,7 @@ public final class Repository {
 
     /**
      * Returns the tree of a commit with the types of a descendant's tree, without reading the commit's own schema. The
-     * schema of a descendant has all that those before it have.
+     * schema of a descendant has all that those before it have, except for removed fields, whose values count as unknown ones.
      *
      * @throws PrunedRevisionException if the commit was pruned and its tree is gone
      */

@@ -1,11 +1,13 @@
 package io.revtree.internal.commit.repository;
 
 import io.revtree.ConfigPath;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.HiddenChildren;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ForwardConversion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,11 +31,24 @@ public final class RestoreEdit {
      */
     public static UnaryOperator<Tree> of(
             Repository repository, ConfigPath path, CommitObject from, CommitObject newest, TreeContext context) {
+        if (repository.schemas().bringsMigration(newest.schema(), from.schema())) {
+            throw new SchemaMismatchException("commit " + from.id()
+                    + " has a migration that this branch lacks, so restoring from it would clear the fields that it has removed;"
+                    + " merge the migration first");
+        }
         Tree source = repository.tree(from);
-        Tree then = source.in(context);
-        ConfigPath list = then.outermostList(path);
-        List<Tree> between = list == null ? List.of() : statesSince(repository, list, from, newest, then);
-        if (source == then) {
+        Tree typed = source.in(context);
+        ConfigPath list = typed.outermostList(path);
+        ForwardConversion conversion = repository.schemas().conversion(from.schema(), newest.schema());
+        UnaryOperator<Tree> converted =
+                state -> conversion == null ? state : conversion.at(state, list == null ? path : list);
+        Tree then = converted.apply(typed);
+        List<Tree> between = list == null
+                ? List.of()
+                : statesSince(repository, list, from, newest, typed).stream()
+                        .map(converted)
+                        .toList();
+        if (source == typed) {
             return tree -> tree.restore(path, then, between);
         }
         // The check needs the state before, which an edit in place would overwrite.

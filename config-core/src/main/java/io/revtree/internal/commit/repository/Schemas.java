@@ -9,8 +9,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.proto.evolution.CombinedSchemas;
+import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.evolution.SecretComparison;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -18,6 +21,7 @@ import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.object.StoredObject;
+import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
@@ -148,27 +152,29 @@ public final class Schemas {
 
     private BlobId compare(BlobId head) {
         TreeSchema theirs = read(head);
-        List<String> differences = TreeSchema.differences(theirs, program);
+        // An older program never brings a removed field back.
+        TreeSchema own = FieldRemoval.caughtUp(program, theirs);
+        List<String> differences = TreeSchema.differences(theirs, own);
         if (!differences.isEmpty()) {
             throw new SchemaMismatchException(
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
-        SecretComparison.checkExtensions(program, theirs);
-        if (!SchemaEvolution.replaces(program, theirs)) {
-            TreeSchema known = withAnyTypesOf(theirs, program);
-            TreeSchema kept = withSecretHoldersOf(known, program, theirs.hasSecrets());
-            List<String> unsealable = SecretComparison.unsealable(program, kept);
+        SecretComparison.checkExtensions(own, theirs);
+        if (!SchemaEvolution.replaces(own, theirs)) {
+            TreeSchema known = withAnyTypesOf(theirs, own);
+            TreeSchema kept = withSecretHoldersOf(known, own, theirs.hasSecrets());
+            List<String> unsealable = SecretComparison.unsealable(own, kept);
             if (unsealable.isEmpty()) {
                 return idOf(withOptionsOf(kept, theirs), theirs, head);
             }
             // Only the program's own types can seal all that it writes.
-            if (!program.extendsOrEquals(theirs)) {
+            if (!own.extendsOrEquals(theirs)) {
                 throw new SchemaMismatchException("the tree's schema lacks " + String.join(", ", unsealable)
-                        + ", which can hold secrets, and the program's lacks " + program.lacks(theirs)
+                        + ", which can hold secrets, and the program's lacks " + own.lacks(theirs)
                         + "; store a schema that has both first, with revtree schema --schema FILE");
             }
         }
-        return idOf(withOptionsOf(withAnyTypesOf(program, theirs), theirs), program, stored.id());
+        return idOf(withOptionsOf(withAnyTypesOf(own, theirs), theirs), program, stored.id());
     }
 
     /** Warns once if the program marks fields as secrets that a schema of the tree does not. */
@@ -187,9 +193,11 @@ public final class Schemas {
 
     /** Returns the id of a schema that was made from another one, whose id is known. */
     private BlobId idOf(TreeSchema made, TreeSchema from, BlobId id) {
-        if (made == from) {
-            return id;
-        }
+        return made == from ? id : idOf(made);
+    }
+
+    /** Returns the id of a schema that this process has made, and keeps it for commits that link it. */
+    public BlobId idOf(TreeSchema made) {
         StoredObject object = encode(made);
         combined.put(object.id(), object);
         return object.id();
@@ -228,9 +236,40 @@ public final class Schemas {
      *
      * @param bases the schemas of the merge bases, the newest first
      * @throws SchemaMismatchException if neither the program's schema nor one of the two has, or if the two changed
-     *     one of the owner's options differently
+     *     one of the owner's options differently, or have different migrations
      */
     public BlobId merged(List<BlobId> bases, BlobId ours, BlobId theirs) {
+        BlobId newer = bringsMigration(ours, theirs) ? theirs : ours;
+        BlobId older = newer.equals(ours) ? theirs : ours;
+        TreeSchema migrated = read(newer);
+        if (migrated.migrations().isEmpty()) {
+            return mergedAlike(bases, ours, theirs);
+        }
+        if (bringsMigration(older, newer) && bases.stream().allMatch(older::equals)) {
+            return readable(newer);
+        }
+        SchemaMigration.checkMerges(read(bases.get(0)), read(older), migrated);
+        UnaryOperator<BlobId> caughtUp =
+                id -> bringsMigration(id, newer) ? idOf(FieldRemoval.caughtUp(read(id), migrated)) : id;
+        return mergedAlike(bases.stream().map(caughtUp).toList(), caughtUp.apply(ours), caughtUp.apply(theirs));
+    }
+
+    /** Returns whether a schema has a migration that another one lacks. Without migrations, it does not read that one. */
+    public boolean bringsMigration(BlobId from, BlobId to) {
+        if (from.equals(to)) {
+            return false;
+        }
+        MigrationLog log = read(to).migrations();
+        return !log.isEmpty() && !read(from).migrations().includes(log);
+    }
+
+    /** Returns the conversion that a state with one schema needs to meet one with another; null if it needs none. */
+    public @Nullable ForwardConversion conversion(BlobId from, BlobId to) {
+        return bringsMigration(from, to) ? new ForwardConversion(read(to)) : null;
+    }
+
+    /** Merges schemas that have the same migrations. */
+    private BlobId mergedAlike(List<BlobId> bases, BlobId ours, BlobId theirs) {
         BlobId merged = combine(bases, ours, theirs);
         if (!merged.equals(ours)) {
             SchemaEvolution.checkKeepsNumbers(read(merged), read(ours), read(bases.get(0)), read(theirs));

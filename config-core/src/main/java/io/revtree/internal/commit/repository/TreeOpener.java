@@ -235,6 +235,7 @@ public final class TreeOpener {
                                 settings.branch(),
                                 info,
                                 empty,
+                                empty,
                                 tree,
                                 null,
                                 schemaId,

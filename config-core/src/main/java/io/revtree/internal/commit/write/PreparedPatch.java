@@ -9,6 +9,7 @@ import io.revtree.internal.commit.branch.BranchUpdate;
 import io.revtree.internal.commit.branch.CommitAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.CommitPatch;
+import io.revtree.internal.commit.repository.ForwardMerge;
 import java.util.function.Function;
 
 /** The revert or the cherry-pick of one commit on a branch. Thread-safe if the function that decides conflicts is. */
@@ -66,12 +67,15 @@ public final class PreparedPatch implements PreparedCommit {
     private CommitAttempt attempt(Function<Conflict, MergeChoice> decide) {
         return head -> new BranchUpdate.Change(patch.applyTo(
                 head.tree(),
-                writer.repository()
-                        .merger(
-                                head.commit().schema(),
-                                writer.keys(),
-                                writer.branch().head().commit(),
-                                source),
+                new ForwardMerge(
+                        writer.repository(),
+                        head.commit().schema(),
+                        writer.repository()
+                                .merger(
+                                        head.commit().schema(),
+                                        writer.keys(),
+                                        writer.branch().head().commit(),
+                                        source)),
                 decide));
     }
 }

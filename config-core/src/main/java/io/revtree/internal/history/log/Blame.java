@@ -12,6 +12,7 @@ import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ForwardConversion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the commit that last set each own field or leaf of a node, by going back through the commits that changed the node. A merge
@@ -116,9 +118,7 @@ public final class Blame {
             CommitObject commit = line.changes().next();
             CommitObject firstParent = line.changes().parent();
             for (CommitObject parent : parents(commit)) {
-                Node before = line.open().isEmpty()
-                        ? null
-                        : repository.ancestor(parent, tree).find(path);
+                Node before = line.open().isEmpty() ? null : nodeIn(parent, newest, tree);
                 Open same = before == null ? null : line.open().takeSame(before);
                 if (same != null && !same.isEmpty()) {
                     lines.push(
@@ -127,6 +127,13 @@ public final class Blame {
             }
             line.open().assign(commit.commit());
         }
+    }
+
+    /** Returns the node in an ancestor without the values that migrations have dropped since, so that no migration is blamed. */
+    private @Nullable Node nodeIn(CommitObject ancestor, CommitObject newest, Tree tree) {
+        Node node = repository.ancestor(ancestor, tree).find(path);
+        ForwardConversion conversion = repository.schemas().conversion(ancestor.schema(), newest.schema());
+        return node == null || conversion == null ? node : conversion.ownFields(tree, path, node);
     }
 
     private List<CommitObject> parents(CommitObject commit) {

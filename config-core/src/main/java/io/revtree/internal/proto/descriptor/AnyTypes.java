@@ -1,17 +1,12 @@
 package io.revtree.internal.proto.descriptor;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import com.google.protobuf.DescriptorProtos.FileOptions;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
-import io.revtree.CorruptObjectException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,9 +19,6 @@ import java.util.TreeMap;
  * @param byName the messages in the files by their full names
  */
 public record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) {
-
-    /** Number of the option in FileOptions. */
-    private static final int OPTION = 7761775;
 
     private static final String PROTOBUFS_OWN = "google/protobuf/";
 
@@ -112,63 +104,11 @@ public record AnyTypes(FileDescriptorSet files, Map<String, Descriptor> byName) 
         if (files.getFileCount() == 0) {
             return schema;
         }
-        FileDescriptorSet.Builder with = schema.toBuilder();
-        for (FileDescriptorProto.Builder file : with.getFileBuilderList()) {
-            if (file.getName().equals(rootFile)) {
-                ByteString value = ByteString.copyFrom(SchemaFiles.canonical(files));
-                FileOptions options = unregistered(file.getOptions());
-                file.setOptions(options.toBuilder()
-                        .setUnknownFields(UnknownFieldSet.newBuilder(options.getUnknownFields())
-                                .clearField(OPTION)
-                                .addField(
-                                        OPTION,
-                                        UnknownFieldSet.Field.newBuilder()
-                                                .addLengthDelimited(value)
-                                                .build())
-                                .build()));
-            }
-        }
-        return with.build();
+        return RootFileOption.ANY_TYPES.addTo(schema, rootFile, SchemaFiles.canonical(files));
     }
 
     /** Returns the files in the option of a stored schema. */
     public static FileDescriptorSet storedIn(FileDescriptorSet schema) throws InvalidProtocolBufferException {
-        FileDescriptorSet.Builder files = FileDescriptorSet.newBuilder();
-        for (FileDescriptorProto file : schema.getFileList()) {
-            for (ByteString set : further(file)) {
-                files.mergeFrom(set);
-            }
-        }
-        return files.build();
-    }
-
-    private static List<ByteString> further(FileDescriptorProto file) {
-        return file.getOptions().getUnknownFields().getField(OPTION).getLengthDelimitedList();
-    }
-
-    /** Returns a stored schema without the option. */
-    public static FileDescriptorSet removeFrom(FileDescriptorSet schema) {
-        FileDescriptorSet.Builder without = schema.toBuilder();
-        for (FileDescriptorProto.Builder file : without.getFileBuilderList()) {
-            if (!further(file.build()).isEmpty()) {
-                FileOptions.Builder options = file.getOptionsBuilder();
-                options.setUnknownFields(UnknownFieldSet.newBuilder(options.getUnknownFields())
-                        .clearField(OPTION)
-                        .build());
-                if (options.build().equals(FileOptions.getDefaultInstance())) {
-                    file.clearOptions();
-                }
-            }
-        }
-        return without.build();
-    }
-
-    /** Returns options whose extensions are all unknown fields, even if this program knows their declarations. */
-    private static FileOptions unregistered(FileOptions options) {
-        try {
-            return FileOptions.parseFrom(options.toByteString());
-        } catch (InvalidProtocolBufferException e) {
-            throw new CorruptObjectException("options of a file", e);
-        }
+        return FileDescriptorSet.parseFrom(RootFileOption.ANY_TYPES.in(schema));
     }
 }

@@ -14,6 +14,7 @@ import io.revtree.internal.proto.option.OptionMerge;
 import io.revtree.internal.proto.option.OwnerOption;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.Declarations;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * The schemas that are made of several versions: the types of one, completed by what only the others have, with the
- * owner's options that an upgrade, a commit or a merge gives them. Where nothing changes, the given schema is returned.
+ * owner's options and the migrations that an upgrade, a commit or a merge gives them. Where nothing changes, the given schema is returned.
  */
 public final class CombinedSchemas {
 
@@ -47,8 +48,10 @@ public final class CombinedSchemas {
         OwnerOptions stated = older.sealingKey() == null || newer.replacesKey
                 ? both.options
                 : both.options.without(both.options.only(OwnerOption.SEALING_KEY));
-        return withRuleDeclarationsOf(
-                with(both, optionsFor(older, both, keepsRules).overlaidBy(stated)), older);
+        return withMigrationsOf(
+                withRuleDeclarationsOf(
+                        with(both, optionsFor(older, both, keepsRules).overlaidBy(stated)), older),
+                older);
     }
 
     /**
@@ -68,7 +71,7 @@ public final class CombinedSchemas {
         TreeSchema made = withRuleDeclarationsOf(with(both, options), stored);
         SecretComparison.checkMadeOf(made, stored);
         SecretComparison.checkSameMarks(stored, made);
-        return made;
+        return withMigrationsOf(made, stored);
     }
 
     /**
@@ -97,7 +100,16 @@ public final class CombinedSchemas {
         TreeSchema made =
                 with(all, optionsNewTo(all, List.of(ours, theirs), mergesRules).overlaidBy(merged));
         SecretComparison.checkMadeOf(made, ours, theirs);
-        return withRuleDeclarationsOf(withRuleDeclarationsOf(made, ours), theirs);
+        TreeSchema whole = withRuleDeclarationsOf(withRuleDeclarationsOf(made, ours), theirs);
+        return whole.withMigrations(migrationsFor(ours, whole).joinedWith(migrationsFor(theirs, whole)));
+    }
+
+    private static TreeSchema withMigrationsOf(TreeSchema schema, TreeSchema stored) {
+        return schema.withMigrations(migrationsFor(stored, schema));
+    }
+
+    private static MigrationLog migrationsFor(TreeSchema schema, TreeSchema version) {
+        return schema.migrations().carried(schema.types, version.types);
     }
 
     /** Returns a schema with the types for an Any that only another one has. */

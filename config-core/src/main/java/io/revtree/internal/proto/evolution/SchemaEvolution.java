@@ -1,5 +1,6 @@
 package io.revtree.internal.proto.evolution;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaChange;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
@@ -9,9 +10,13 @@ import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The conditions under which one version of a schema follows another, and the changes between the two. */
 public final class SchemaEvolution {
+
+    private static final int DROPS_SHOWN_MAX = 12;
 
     private SchemaEvolution() {}
 
@@ -36,19 +41,39 @@ public final class SchemaEvolution {
      *     something, or if the secrets of one do not fit the other, with a list of all
      */
     public static void checkReplaces(TreeSchema schema, TreeSchema older) {
-        List<String> differences = TreeSchema.differences(older, schema);
-        if (!differences.isEmpty()) {
-            throw new SchemaMismatchException(
-                    "the new schema contradicts that of the tree: " + String.join("; ", differences));
-        }
+        checkMeansTheSame(schema, older);
         checkKeepsNumbers(schema, older);
+        older.migrations().carried(older.types, schema.types).checkUnusedIn(schema.types);
         if (!schema.extendsOrEquals(older)) {
-            throw new SchemaMismatchException(
-                    "the new schema lacks fields or enum values of the stored schema: " + schema.lacks(older)
-                            + "; put them back with the same numbers, since they can be renamed but not deleted");
+            throw new SchemaMismatchException("the new schema lacks fields or enum values of the stored schema: "
+                    + schema.lacks(older) + "; put them back with the same numbers, " + removal(schema, older));
         }
         if (schema.hasSecrets() || older.hasSecrets()) {
             SecretComparison.checkUpgrade(older, CombinedSchemas.upgraded(older, schema));
+        }
+    }
+
+    private static String removal(TreeSchema schema, TreeSchema older) {
+        Set<FieldDescriptor> missing = MissingFields.between(older, schema).missing;
+        return missing.isEmpty()
+                ? "since enum values can be renamed but not deleted"
+                : missing.stream()
+                        .map(field -> " --drop " + field.getFullName())
+                        .limit(DROPS_SHOWN_MAX)
+                        .collect(Collectors.joining(
+                                "",
+                                "or remove the fields and their values with revtree migrate --schema FILE",
+                                missing.size() > DROPS_SHOWN_MAX ? " ..." : ""));
+    }
+
+    /** Throws {@link SchemaMismatchException} if a new schema gives stored values another meaning. */
+    static void checkMeansTheSame(TreeSchema schema, TreeSchema older) {
+        List<String> differences = TreeSchema.differences(older, schema, "the new schema");
+        if (!differences.isEmpty()) {
+            throw new SchemaMismatchException("the new schema contradicts that of the tree: "
+                    + String.join("; ", differences)
+                    + ". A field keeps its type and its key; add a new field, copy the values, and then remove the old one with"
+                    + " revtree migrate");
         }
     }
 

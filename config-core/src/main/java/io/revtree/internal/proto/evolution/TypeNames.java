@@ -19,8 +19,13 @@ public final class TypeNames {
     /** Returns whether a program has every message, field and enum value of a stored schema, under the same name. */
     public static boolean areAllIn(TreeSchema program, TreeSchema stored) {
         return stored.types.byName().values().stream()
-                .filter(type -> !DECLARING.matcher(type.getFile().getName()).matches())
+                .filter(type -> !onlyDeclaresOptions(type))
                 .allMatch(type -> isIn(program.types.byName().get(type.getFullName()), type));
+    }
+
+    /** Returns whether a type is of such a file, whose version depends on the compiler. */
+    static boolean onlyDeclaresOptions(Descriptor type) {
+        return DECLARING.matcher(type.getFile().getName()).matches();
     }
 
     private static boolean isIn(@Nullable Descriptor program, Descriptor stored) {

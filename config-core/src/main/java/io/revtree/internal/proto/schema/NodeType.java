@@ -34,6 +34,7 @@ public final class NodeType {
     private final Set<NodeType> readable = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private Map<String, Descriptor> anyTypes = Map.of();
+    private MigrationLog migrations = MigrationLog.NONE;
     private volatile @Nullable JsonCodec codec;
 
     NodeType(Message defaultInstance, MessageShape shape, boolean atomic) {
@@ -60,6 +61,16 @@ public final class NodeType {
     /** Sets the types that {@link #anyTypes} returns, before anyone else sees the root's type. */
     void allowInAny(Map<String, Descriptor> types) {
         anyTypes = types;
+    }
+
+    /** Sets the log that {@link #migrations} returns, before anyone else sees the root's type. */
+    void setMigrations(MigrationLog log) {
+        migrations = log;
+    }
+
+    /** Returns the migrations of the stored schema that this type was read from. Only the type of the root has them. */
+    public MigrationLog migrations() {
+        return migrations;
     }
 
     /**

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record OlderVersion(Descriptor descriptor, MessageShape shape, MessageShape joined) {
 
-    /** Returns the version of a given type; null unless the node's type has all of it, and more. */
-    public static @Nullable OlderVersion of(Descriptor given, NodeType type) {
-        if (!SchemaExtension.missing(type.descriptor(), given).isEmpty()
-                || SchemaExtension.missing(given, type.descriptor()).isEmpty()) {
+    /** Returns the version of a given type; null unless the node's type has all of it that no migration has removed, and more. */
+    public static @Nullable OlderVersion of(Descriptor given, NodeType type, MigrationLog migrations) {
+        if (!SchemaExtension.missing(type.descriptor(), given, migrations).isEmpty()
+                || SchemaExtension.missing(given, type.descriptor(), MigrationLog.NONE)
+                        .isEmpty()) {
             return null;
         }
         MessageShape shape = Shapes.withRolesOf(type.shape(), given);

@@ -60,6 +60,7 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
         unknown.removeAll(Arrays.stream(OwnerOption.values())
                 .map(option -> option.feature)
                 .toList());
+        unknown.remove(MigrationLog.FEATURE);
         if (!unknown.isEmpty()) {
             throw new UnreadableTreeException("the stored schema requires " + SchemaProblems.firstOf(unknown)
                     + ", which this release does not have; use a newer version of the program");

@@ -8,7 +8,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
+import io.revtree.SchemaMismatchException;
+import io.revtree.UnreadableTreeException;
 import io.revtree.internal.proto.descriptor.AnyTypes;
+import io.revtree.internal.proto.descriptor.RootFileOption;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerAnnotations;
@@ -49,6 +52,9 @@ public final class TreeSchema {
     /** True if an upgrade gives the sealing key also to a tree that has another one. */
     public final boolean replacesKey;
 
+    private final MigrationLog migrations;
+    private volatile @Nullable RemovedValues removedValues;
+
     private final boolean isDeepMerge;
     private final boolean hasRules;
     private final SortedSet<String> secretFields;
@@ -66,6 +72,18 @@ public final class TreeSchema {
             SchemaTypes types,
             OwnerOptions options,
             boolean replacesKey) {
+        this(root, imported, anyTypes, types, options, replacesKey, MigrationLog.NONE);
+    }
+
+    private TreeSchema(
+            NodeType root,
+            FileDescriptorSet imported,
+            AnyTypes anyTypes,
+            SchemaTypes types,
+            OwnerOptions options,
+            boolean replacesKey,
+            MigrationLog migrations) {
+        this.migrations = migrations;
         this.root = root;
         this.imported = imported;
         this.anyTypes = anyTypes;
@@ -78,9 +96,12 @@ public final class TreeSchema {
                 new TreeSet<>(options.of(OwnerOption.SECRET).keySet()));
         this.sealingKey = options.of(OwnerOption.SEALING_KEY).get(root.fullName());
         addMergeKeys(options, types);
-        byte[] files = SchemaFiles.canonical(
-                anyTypes.addTo(imported, root.descriptor().getFile().getName()));
-        this.storedBody = new SchemaBody(root.fullName(), files, options.required()).encode();
+        String rootFile = root.descriptor().getFile().getName();
+        FileDescriptorSet files = anyTypes.addTo(imported, rootFile);
+        if (!migrations.isEmpty()) {
+            files = RootFileOption.MIGRATIONS.addTo(files, rootFile, migrations.encode());
+        }
+        this.storedBody = new SchemaBody(root.fullName(), SchemaFiles.canonical(files), required()).encode();
     }
 
     private void addMergeKeys(OwnerOptions keys, SchemaTypes named) {
@@ -210,19 +231,56 @@ public final class TreeSchema {
         String root = body.root();
         try {
             FileDescriptorSet stored = FileDescriptorSet.parseFrom(body.files());
-            Descriptor type = find(AnyTypes.removeFrom(stored), root);
+            MigrationLog migrations = MigrationLog.NONE;
+            if (body.required().contains(MigrationLog.FEATURE)) {
+                migrations = MigrationLog.parse(RootFileOption.MIGRATIONS.in(stored));
+                stored = RootFileOption.MIGRATIONS.removeFrom(stored);
+            }
+            Descriptor type = find(RootFileOption.ANY_TYPES.removeFrom(stored), root);
             // A release that did not know these annotations has stored them unchecked, and without switching them on.
-            return compile(
+            TreeSchema schema = compile(
                     DynamicMessage.getDefaultInstance(type),
                     Declarations.NONE,
                     AnyTypes.storedIn(stored),
                     (annotated, types) -> annotated.set().fitting(types).requiringOnly(body.required()));
-        } catch (InvalidProtocolBufferException | InvalidSchemaException e) {
+            schema.root.setMigrations(migrations);
+            return schema.withMigrations(migrations);
+        } catch (UnreadableTreeException e) {
+            throw e;
+        } catch (InvalidProtocolBufferException | InvalidSchemaException | SchemaMismatchException e) {
             throw new CorruptObjectException("the stored schema of root %s cannot be read".formatted(root), e);
         } catch (RuntimeException e) {
             // The linker expects descriptors from protoc, and can fail in many ways for others.
             throw new CorruptObjectException("the stored schema of root %s cannot be linked".formatted(root), e);
         }
+    }
+
+    /**
+     * Returns this schema with a log of migrations that has the names of its types.
+     *
+     * @throws SchemaMismatchException if a field has a number that a migration has freed
+     */
+    public TreeSchema withMigrations(MigrationLog log) {
+        if (log.equals(migrations)) {
+            return this;
+        }
+        log.checkUnusedIn(types);
+        return new TreeSchema(root, imported, anyTypes, types, options, replacesKey, log);
+    }
+
+    /** Returns the migrations that have led to this schema. Only stored schemas have any. */
+    public MigrationLog migrations() {
+        return migrations;
+    }
+
+    /** Returns the removal of the values that the migrations have dropped. */
+    public RemovedValues removedValues() {
+        RemovedValues made = removedValues;
+        if (made == null) {
+            made = new RemovedValues(types, migrations.freed());
+            removedValues = made;
+        }
+        return made;
     }
 
     /** Returns the root's type. */
@@ -312,7 +370,11 @@ public final class TreeSchema {
 
     /** Returns the names of the features that every program must know; any of them needs format version 2. */
     public List<String> required() {
-        return options.required();
+        return migrations.isEmpty()
+                ? options.required()
+                : Stream.concat(options.required().stream(), Stream.of(MigrationLog.FEATURE))
+                        .sorted()
+                        .toList();
     }
 
     /**
@@ -335,7 +397,12 @@ public final class TreeSchema {
      * Returns where the stored schema and the program's contradict each other; empty if the program can open the tree.
      */
     public static List<String> differences(TreeSchema stored, TreeSchema program) {
-        return new SchemaDifferences("the tree", "the program").of(stored.root, program.root);
+        return differences(stored, program, "the program");
+    }
+
+    /** Returns the same with another word for the second schema. */
+    public static List<String> differences(TreeSchema stored, TreeSchema other, String called) {
+        return new SchemaDifferences("the tree", called).of(stored.root, other.root);
     }
 
     /** Returns whether this schema has every field and every enum value of the other one. */

@@ -166,6 +166,14 @@ public final class Node implements LeafValue<Node> {
         return container == null ? codec.context().empty(field) : container;
     }
 
+    /** Returns the number of children in one of the child fields, also if the schema does not know it. */
+    public long count(Child child) {
+        if (child instanceof Child.Unknown unknown) {
+            return NodeBody.count(codec, unknown);
+        }
+        return child instanceof Child.Many many ? many.container().size() : 1;
+    }
+
     /** Returns this node with other own fields. */
     public Node withOwn(byte[] own) {
         return new Node(codec, own, children);

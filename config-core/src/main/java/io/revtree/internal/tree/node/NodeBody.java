@@ -92,6 +92,18 @@ final class NodeBody {
         return unknown;
     }
 
+    /** Counts the children in an unknown field. That decodes none of them, so any codec will do. */
+    static long count(NodeCodec codec, Child.Unknown field) {
+        byte[] body = field.content();
+        return switch (field.form()) {
+            case SINGLE_INSIDE, SINGLE_LINKED -> 1;
+            case KEYED_INSIDE, LISTED_INSIDE ->
+                ProllyMap.inside(codec.maps(), body, 0, body.length, field.links())
+                        .size();
+            default -> ProllyMap.linked(codec.maps(), field.links().get(0)).size();
+        };
+    }
+
     private static boolean isInside(int form) {
         return form == SINGLE_INSIDE || form == KEYED_INSIDE || form == LISTED_INSIDE;
     }

@@ -66,7 +66,10 @@ public final class NodeCodec implements ValueDecoder<Node> {
         if (versions.size() > VERSIONS_MAX) {
             versions.clear();
         }
-        return versions.computeIfAbsent(given, absent -> Optional.ofNullable(OlderVersion.of(given, type)))
+        return versions.computeIfAbsent(
+                        given,
+                        absent -> Optional.ofNullable(
+                                OlderVersion.of(given, type, context.rootType().migrations())))
                 .orElse(null);
     }
 

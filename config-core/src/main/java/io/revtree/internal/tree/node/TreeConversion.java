@@ -34,16 +34,20 @@ public final class TreeConversion {
         Node convertedBase = base == null ? null : stored(base, codec);
         Node converted = new Node(codec, node.own(), Node.NO_CHILDREN);
         for (Child child : node.childArray()) {
-            if (child instanceof Child.Single single) {
+            Child before = base == null ? null : base.child(child.number());
+            Child kept = convertedBase == null ? null : convertedBase.child(child.number());
+            if (kept instanceof Child.Unknown && Child.isSame(before, child)) {
+                converted = converted.with(kept); // the other schema lacks the field, as after a migration
+            } else if (child instanceof Child.Single single) {
                 ChildField field = field(codec, single.field());
-                Node before = base == null ? null : base.single(single.field());
-                converted = converted.with(field, edited(single.node(), before, codec(codec, field)));
+                Node was = before instanceof Child.Single old ? old.node() : null;
+                converted = converted.with(field, edited(single.node(), was, codec(codec, field)));
             } else if (child instanceof Child.Many many) {
                 ChildField field = field(codec, many.field());
-                Container before = base == null ? null : base.container(many.field());
+                Container was = before instanceof Child.Many old ? old.container() : null;
                 Container start = (convertedBase == null ? converted : convertedBase).containerOrEmpty(field);
                 converted = converted.with(
-                        field, edited(Container.differences(before, many.container()), start, codec(codec, field)));
+                        field, edited(Container.differences(was, many.container()), start, codec(codec, field)));
             } else { // unknown children come from the store
                 Node alone = new Node(node.codec(), new byte[0], new Child[] {child}).hash();
                 converted = converted.with(stored(alone, codec).childArray()[0]);

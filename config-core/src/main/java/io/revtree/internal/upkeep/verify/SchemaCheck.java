@@ -4,6 +4,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.UnreadableTreeException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
@@ -80,7 +81,7 @@ final class SchemaCheck {
         return checked(schema).faultSet;
     }
 
-    /** Reports a commit whose schema contradicts that of its parent, or lacks something that the parent's has. */
+    /** Reports a commit whose schema contradicts that of its parent, or lacks something that no migration has removed. */
     void checkSuccession(CommitObject commit, CommitObject parent, boolean isFirst, Consumer<String> problems) {
         if (commit.schema().equals(parent.schema())) {
             return;
@@ -94,7 +95,8 @@ final class SchemaCheck {
         List<String> differences = TreeSchema.differences(parents.schema(), own.schema());
         if (!differences.isEmpty()) {
             problems.accept("its schema contradicts that of " + which + ": " + String.join("; ", differences));
-        } else if (!own.schema().extendsOrEquals(parents.schema())) {
+        } else if (!own.schema().migrations().includes(parents.schema().migrations())
+                || !own.schema().extendsOrEquals(FieldRemoval.caughtUp(parents.schema(), own.schema()))) {
             problems.accept("its schema lacks what that of " + which + " has");
         }
     }

@@ -14,6 +14,8 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ConvertedChange;
+import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.workflow.records.RecordIds;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -81,16 +83,24 @@ final class Contents {
         return repository.tree(other).in(tree.context());
     }
 
-    private Tree anchorOf(Content content) {
+    private CommitObject anchorOf(Content content) {
         CommitObject anchor = repository.commits().find(RecordIds.id(content.getAnchor()));
         if (anchor == null) {
             throw new PrunedRevisionException("the base of the folder was pruned just now; try again");
         }
-        return treeOf(anchor);
+        return anchor;
     }
 
     Snapshot read(Content content) {
-        Tree stored = Differences.applied(anchorOf(content), content.getDifferencesList());
+        CommitObject anchor = anchorOf(content);
+        Tree stored = Differences.applied(treeOf(anchor), content.getDifferencesList());
+        ForwardConversion conversion = repository.schemas().conversion(anchor.schema(), commit.schema());
+        if (conversion != null) {
+            // Where the base equals the tree of the commit, it has nothing to convert.
+            stored = new ConvertedChange(conversion, loss -> {}, loss -> {})
+                    .of(List.of(tree, stored), tree)
+                    .get(1);
+        }
         Tree carried = merger.carried(tree, stored);
         return new Snapshot(
                 carried,

@@ -1,14 +1,20 @@
 package io.revtree.internal.workflow.deadline;
 
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
 import io.revtree.Registration;
+import io.revtree.internal.commit.branch.Branch;
+import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.VisibleCommits;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.records.Announcement;
 import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.status.Confirmations;
+import io.revtree.store.BlobId;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +65,18 @@ public final class Deadlines implements Workflow {
         if (records.holdsAny()) {
             Round.read(repository, records).lapsed().forEach(records::lapse);
             records.releaseTags();
+        }
+    }
+
+    /** A rollback replays history by one schema, and could not bring back the values that a migration has dropped. */
+    @Override
+    public void admitMigration(Branch branch, BranchHead head, Tree tree, BlobId schema) {
+        List<CommitObject> waiting = branch.deadlines().undecided(branch, head.commit());
+        if (!waiting.isEmpty()) {
+            throw new DeadlineException(
+                    FaultKind.CONFLICT,
+                    "commit " + waiting.get(0).id() + " on branch '" + branch.name()
+                            + "' is not confirmed, and could not be taken back after a migration; confirm it or take it back first");
         }
     }
 

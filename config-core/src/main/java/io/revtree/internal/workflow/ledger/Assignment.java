@@ -130,7 +130,8 @@ public final class Assignment {
     private @Nullable Message readCopy(@Nullable ByteString copy, @Nullable Consumer<ByteString> revealed) {
         return copy == null
                 ? null
-                : new DetachedNode(programTree(), programPath(), copy).read(revealer(revealed, true));
+                : new DetachedNode(programTree(), programPath(), state.converted(path, copy))
+                        .read(revealer(revealed, true));
     }
 
     /** Returns the tree at the commit, whose reads are not recorded by themselves. */

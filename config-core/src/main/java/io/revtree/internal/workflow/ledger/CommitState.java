@@ -8,8 +8,10 @@ import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.ledger.LedgerProtos.Cursor;
@@ -135,6 +137,15 @@ final class CommitState {
     /** Returns a target with everything below it as one message, with sealed secrets. */
     ByteString content(String target) {
         return tree.read(ConfigPath.parse(target), -1).toByteString();
+    }
+
+    /** Returns an earlier {@link #content} of a target without the values that migrations have dropped since. */
+    ByteString converted(String target, ByteString copy) {
+        TreeSchema schema = repository.schemas().read(commit.schema());
+        return schema.migrations().isEmpty()
+                ? copy
+                : ByteString.copyFrom(
+                        new ForwardConversion(schema).message(tree, ConfigPath.parse(target), copy.toByteArray()));
     }
 
     /** Returns whether a call now would get and read the same as the last one. Without a {@link Result}, an absent node needs no call. */

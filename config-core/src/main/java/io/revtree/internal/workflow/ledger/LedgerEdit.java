@@ -103,7 +103,10 @@ public final class LedgerEdit {
         Pending.Builder pending =
                 withTried(old.toBuilder(), comparison.contentAt(old.getOpen().getCommit(), path));
         Result last = records.result(path);
-        var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, last != null && !old.getUncertain());
+        boolean isCertain = last != null
+                && !old.getUncertain()
+                && isWhole(path, last.getApplied().getState());
+        var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, isCertain);
         Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
         if (last == null && !call.isRemoved()) {
             records.beginAddition(old);
@@ -128,6 +131,11 @@ public final class LedgerEdit {
             records.putPending(old.getMovedTo(), uncertain(old.getMovedTo()).setMovedFrom(path));
         }
         return call;
+    }
+
+    /** Returns whether a driver gets all of an applied state. The device still has the values that a migration has dropped from it. */
+    private boolean isWhole(String path, ByteString applied) {
+        return head.converted(path, applied).size() == applied.size();
     }
 
     /** Makes a target due whose device a call for another path may have changed; returns false if it has had no call to repeat. */

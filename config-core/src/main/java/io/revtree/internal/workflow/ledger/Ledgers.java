@@ -9,6 +9,8 @@ import io.revtree.FaultKind;
 import io.revtree.InvalidNameException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.commit.branch.Branch;
+import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
@@ -28,6 +30,7 @@ import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
+import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +150,20 @@ public final class Ledgers implements Reconcilers, Workflow {
     @Override
     public void beforePrune() {
         follow(branch -> true);
+    }
+
+    @Override
+    public void admitMigration(Branch branch, BranchHead head, Tree tree, BlobId schema) {
+        for (String name : names()) {
+            boolean unused = Ledger.sideBranch(repository, name).read(records -> {
+                boolean follows =
+                        records != null && records.header().getBranch().equals(branch.name());
+                if (records != null && follows) {
+                    MigrationCheck.of(repository, branch, head, tree, schema).admit(name, records);
+                }
+                return follows;
+            });
+        }
     }
 
     @Override

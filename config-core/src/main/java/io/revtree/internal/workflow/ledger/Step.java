@@ -51,7 +51,7 @@ record Step(CommitState before, CommitState after) {
                 || (call != null && call.getReadsList().stream().anyMatch(read -> changes(new Read(read.getRead()))));
     }
 
-    private boolean changes(Read read) {
+    boolean changes(Read read) {
         return differ(before.digest(read), after.digest(read));
     }
 

@@ -7,6 +7,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.TextFormat;
 import io.revtree.CorruptObjectException;
 import io.revtree.UnreadableTreeException;
+import io.revtree.internal.proto.descriptor.RootFileOption;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.option.OwnerAnnotations;
 import io.revtree.internal.proto.option.OwnerOptions;
@@ -14,6 +15,7 @@ import io.revtree.internal.tree.object.GoldenFile;
 import io.revtree.sample.Gateways;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** The stored form of schemas that have options of the tree's owner. */
@@ -52,6 +54,35 @@ class SchemaBodyTest {
         assertThat(read.isDeepMerge()).isTrue();
         assertThat(read.storedBody()).isEqualTo(deep.storedBody());
         assertThat(TreeSchema.isCanonical(deep.storedBody())).isTrue();
+    }
+
+    @Test
+    void theFormatOfASchemaWithMigrationsNeverChanges() {
+        MigrationLog log = MigrationLog.NONE
+                .with(List.of(new RemovedField("t.Root", 4, "pin", true), new RemovedField("t.Root", 3, "old", false)))
+                .with(List.of(new RemovedField("t.Root", 300, "older", false)));
+        byte[] body = deep.withMigrations(log).storedBody();
+        GoldenFile.check("schema-migrations", body);
+
+        TreeSchema read = TreeSchema.ofStored(body);
+        assertThat(read.migrations()).isEqualTo(log);
+        assertThat(read.required()).containsExactly("deep_merge", "migrations");
+        assertThat(read.files()).isEqualTo(deep.files());
+        assertThat(read.storedBody()).isEqualTo(body);
+    }
+
+    @Test
+    void aLogWithALaterKindOfStepAsksForThatReleaseAndOtherBytesAreDamage() {
+        Function<byte[], TreeSchema> withLog = log ->
+                stored(RootFileOption.MIGRATIONS.addTo(deep.files(), "t.proto", log), "deep_merge", "migrations");
+        byte[] usesNumber = MigrationLog.NONE
+                .with(List.of(new RemovedField("t.Root", 1, "name", false)))
+                .encode();
+
+        assertThatThrownBy(() -> withLog.apply(new byte[] {1, 1, 2})).isInstanceOf(UnreadableTreeException.class);
+        for (byte[] log : List.of(new byte[0], new byte[] {0, 0}, new byte[] {1, 1, 1, 0}, usesNumber)) {
+            assertThatThrownBy(() -> withLog.apply(log)).isInstanceOf(CorruptObjectException.class);
+        }
     }
 
     @Test

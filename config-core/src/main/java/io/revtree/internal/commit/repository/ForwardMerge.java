@@ -1,0 +1,120 @@
+package io.revtree.internal.commit.repository;
+
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.Conflict;
+import io.revtree.ConflictValue;
+import io.revtree.ConflictValues;
+import io.revtree.FieldPath;
+import io.revtree.InvalidPathException;
+import io.revtree.MergeChoice;
+import io.revtree.internal.check.secrets.SecretMerge;
+import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.merge.ThreeWayMerge;
+import io.revtree.internal.tree.merge.ThreeWayMerge.Merged;
+import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ConvertedChange;
+import io.revtree.internal.tree.walk.ForwardConversion;
+import io.revtree.internal.tree.walk.ForwardConversion.Loss;
+import io.revtree.internal.tree.walk.LazyPath;
+import io.revtree.internal.util.memory.WorkMemory;
+import io.revtree.store.BlobId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Three-way merge of commits, which converts those from before a migration first. A value that the older side has given to a removed field
+ * is a conflict. Either decision drops the value, since it has no place.
+ *
+ * @param schema the schema of the result; one side has all its migrations
+ */
+public record ForwardMerge(Repository repository, BlobId schema, SecretMerge merger) {
+
+    private static final int CONFLICT_BYTES = 2_000;
+
+    /** A hashed tree with the types of the result, and the schema that its commit links. */
+    public record Side(Tree tree, BlobId schema) {}
+
+    /** Merges as {@link SecretMerge#of(List, Tree, Tree, Function)} does. */
+    public Merged of(List<Side> bases, Side ours, Side theirs, Function<Conflict, MergeChoice> decide) {
+        ForwardConversion conversion = Stream.concat(bases.stream(), Stream.of(ours, theirs))
+                .map(side -> repository.schemas().conversion(side.schema, schema))
+                .filter(Objects::nonNull)
+                .findAny()
+                .orElse(null);
+        List<Tree> states = new ArrayList<>(bases.stream().map(Side::tree).toList());
+        if (conversion == null) {
+            return merger.of(states, ours.tree, theirs.tree, decide);
+        }
+
+        // 1. Convert the change of the older side.
+        boolean isOursOlder = repository.schemas().conversion(ours.schema, schema) != null;
+        states.add(isOursOlder ? ours.tree : theirs.tree);
+        Map<List<Object>, Loss> edits = new LinkedHashMap<>();
+        WorkMemory.Tally memory = new WorkMemory.Tally();
+        List<Tree> converted = new ConvertedChange(
+                        conversion,
+                        loss -> {
+                            memory.add(CONFLICT_BYTES);
+                            edits.putIfAbsent(List.of(loss.place(), loss.value().path()), loss);
+                        },
+                        loss -> {})
+                .of(states, isOursOlder ? theirs.tree : ours.tree);
+        Tree older = converted.get(bases.size());
+
+        // 2. Merge it, and add its edits of removed fields to the conflicts.
+        Merged merged = merger.of(
+                converted.subList(0, bases.size()),
+                isOursOlder ? older : ours.tree,
+                isOursOlder ? theirs.tree : older,
+                decide);
+        List<Conflict> left = new ArrayList<>(merged.conflicts());
+        for (Loss edit : edits.values()) {
+            ConfigPath path = ConfigPath.parse(edit.place().toString());
+            Conflict conflict = new Conflict(
+                    path.toString(),
+                    edit.value().path(),
+                    node(converted.get(0), path),
+                    node(isOursOlder ? older : ours.tree, path),
+                    node(isOursOlder ? theirs.tree : older, path),
+                    ConflictValues.of(value(bases.get(0), edit), value(ours, edit), value(theirs, edit)));
+            if (decide.apply(conflict) == MergeChoice.LEAVE) {
+                left.add(conflict);
+            }
+        }
+        return new Merged(merged.tree(), ThreeWayMerge.inPathOrder(left, merged.tree()));
+    }
+
+    private @Nullable Message node(Tree tree, ConfigPath path) {
+        return repository.secrets().nodeWithoutPlain(schema, tree, path);
+    }
+
+    /** Returns the value of a removed field by the schema of a side; null if it is unset, may be a secret, or is within a list. */
+    private @Nullable ConflictValue value(Side side, Loss edit) {
+        TreeSchema types = repository.schemas().read(side.schema);
+        LazyPath place = edit.place().typedBy(types.root());
+        Node node = edit.place().in(side.tree);
+        if (place == null || node == null || edit.value().field().isSecret()) {
+            return null;
+        }
+        try {
+            NestedValue value = NestedValue.of(
+                            ValueTypes.of(types), place.type().parse(node.own()))
+                    .at(FieldPath.parse(edit.value().path()));
+            return value.value() == null || value.holdsChildren()
+                    ? null
+                    : new ConflictValue(value.path().toString(), value.pointer(), 0, value.json());
+        } catch (InvalidPathException e) {
+            return null;
+        }
+    }
+}

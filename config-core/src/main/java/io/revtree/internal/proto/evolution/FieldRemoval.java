@@ -1,0 +1,89 @@
+package io.revtree.internal.proto.evolution;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import io.revtree.internal.proto.schema.Declarations;
+import io.revtree.internal.proto.schema.MigrationLog;
+import io.revtree.internal.proto.schema.TreeSchema;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Takes fields out of a schema, with their options. An older schema without the fields that migrations have removed is an ordinary older
+ * version again, so upgrades and merges need no rules of their own for migrations.
+ */
+public final class FieldRemoval {
+
+    private FieldRemoval() {}
+
+    /** Returns an older schema with the migrations of a newer one, and without the fields that these have removed. */
+    public static TreeSchema caughtUp(TreeSchema older, TreeSchema newer) {
+        if (newer.migrations().isEmpty()) {
+            return older;
+        }
+        MigrationLog log = newer.migrations().carried(newer.types, older.types);
+        return without(older, log.declaredIn(older.types).values()).withMigrations(log);
+    }
+
+    /** Returns a schema without some of its fields. */
+    static TreeSchema without(TreeSchema schema, Collection<FieldDescriptor> fields) {
+        if (fields.isEmpty()) {
+            return schema;
+        }
+        Set<String> names = fields.stream().map(FieldDescriptor::getFullName).collect(Collectors.toSet());
+        Set<String> entries = fields.stream()
+                .filter(FieldDescriptor::isMapField)
+                .map(field -> field.getMessageType().getFullName())
+                .collect(Collectors.toSet());
+        FileDescriptorSet.Builder files = schema.files().toBuilder();
+        for (FileDescriptorProto.Builder file : files.getFileBuilderList()) {
+            String prefix = file.getPackage().isEmpty() ? "" : file.getPackage() + ".";
+            file.getMessageTypeBuilderList().forEach(message -> remove(message, prefix, names, entries));
+        }
+        FileDescriptorSet all = files.build();
+        return TreeSchema.compile(
+                        DynamicMessage.getDefaultInstance(
+                                TreeSchema.find(all, schema.root().fullName())),
+                        Declarations.NONE,
+                        all,
+                        (annotated, types) -> annotated.fitting(types))
+                .withMigrations(schema.migrations());
+    }
+
+    private static void remove(DescriptorProto.Builder message, String prefix, Set<String> names, Set<String> entries) {
+        String scope = prefix + message.getName() + ".";
+        List<FieldDescriptorProto> kept = message.getFieldList().stream()
+                .filter(field -> !names.contains(scope + field.getName()))
+                .toList();
+        // A oneof needs a member, and its members name it by position.
+        List<Integer> used = kept.stream()
+                .filter(FieldDescriptorProto::hasOneofIndex)
+                .map(FieldDescriptorProto::getOneofIndex)
+                .distinct()
+                .sorted()
+                .toList();
+        List<OneofDescriptorProto> oneofs =
+                used.stream().map(message::getOneofDecl).toList();
+        List<DescriptorProto> nested = message.getNestedTypeList().stream()
+                .filter(type -> !entries.contains(scope + type.getName()))
+                .toList();
+        message.clearField().clearOneofDecl().clearNestedType();
+        message.addAllOneofDecl(oneofs).addAllNestedType(nested);
+        for (FieldDescriptorProto field : kept) {
+            message.addField(
+                    field.hasOneofIndex()
+                            ? field.toBuilder()
+                                    .setOneofIndex(used.indexOf(field.getOneofIndex()))
+                                    .build()
+                            : field);
+        }
+        message.getNestedTypeBuilderList().forEach(type -> remove(type, scope, names, entries));
+    }
+}

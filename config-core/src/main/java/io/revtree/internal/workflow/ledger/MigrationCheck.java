@@ -1,0 +1,97 @@
+package io.revtree.internal.workflow.ledger;
+
+import io.revtree.ConfigPath;
+import io.revtree.FaultKind;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.commit.branch.Branch;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.TreeContext;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.store.BlobId;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/**
+ * The conditions of one reconciler for a commit that brings a migration. A driver that was written for the older schema must not get the
+ * new states unattended, and no device must be wiped because the schema lost its node.
+ *
+ * @param before the head, with the names of its schema
+ * @param after the state of the commit, with the names of the new schema
+ * @param start the head with the types of that state
+ */
+record MigrationCheck(CommitState before, CommitState after, Tree start) {
+
+    /** Prepares the check of a commit with a tree and a schema on a head. */
+    static MigrationCheck of(Repository repository, Branch branch, BranchHead head, Tree tree, BlobId schema) {
+        CommitObject parent = head.commit();
+        TreeContext types = repository.storedContext(schema);
+        Tree before = branch.treeOf(head, repository.storedContext(parent.schema()));
+        return new MigrationCheck(
+                new CommitState(repository, parent, before, head.birth()),
+                new CommitState(repository, parent, tree.in(types, branch.head().tree()), head.birth()),
+                branch.treeOf(head, types));
+    }
+
+    /** Throws {@link ReconcilerException} unless the reconciler with some records allows the commit. */
+    void admit(String name, Records records) {
+        TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
+        if (losesTargets(pattern, records)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the migration takes away the targets of the reconciler " + name + ", " + pattern
+                            + "; stop it, and delete its records with revtree reconcile --forget " + name);
+        }
+        if (records.header().getPause() == Header.Pause.NONE && changesInput(pattern, records)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the migration changes the input of the reconciler " + name + "; run revtree pause " + name
+                            + " first, and resume it when its driver fits the new schema");
+        }
+    }
+
+    private boolean losesTargets(TargetPattern pattern, Records records) {
+        Stream<String> targets = Stream.concat(
+                records.results().map(Records::path), records.pending().map(Records::path));
+        return (fits(pattern, before.tree()) && !fits(pattern, after.tree()))
+                || targets.anyMatch(path -> isPlace(path, before.tree()) && !isPlace(path, after.tree()));
+    }
+
+    private static boolean fits(TargetPattern pattern, Tree tree) {
+        try {
+            pattern.check(tree);
+            return true;
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return false;
+        }
+    }
+
+    private static boolean isPlace(String target, Tree tree) {
+        try {
+            tree.check(ConfigPath.parse(target));
+            return true;
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return false;
+        }
+    }
+
+    private boolean changesInput(TargetPattern pattern, Records records) {
+        AtomicBoolean changes = new AtomicBoolean();
+        Step step = new Step(before, after);
+        pattern.differing(start, after.tree(), path -> {
+            if (!changes.get() && (!isPlace(path, before.tree()) || step.changes(path, null))) {
+                changes.set(true);
+            }
+        });
+        // The references of a target change only with the target.
+        return changes.get()
+                || records.results()
+                        .flatMap(result -> result.getReadsList().stream())
+                        .map(read -> new Read(read.getRead()))
+                        .anyMatch(read -> !read.isOfReferences() && step.changes(read));
+    }
+}

@@ -1,0 +1,328 @@
+package io.revtree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import io.revtree.store.KvStore;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+
+/** Random schemas, trees, branches and chains of removals. The model copies messages field by field into the newer types. */
+class MigrationPropertiesTest {
+
+    private static final int TYPES = 4;
+
+    private enum Kind {
+        TEXT,
+        NUMBERS,
+        MESSAGE,
+        LIST,
+        MAP,
+        CHILD,
+        CONTAINER,
+        CHILD_LIST
+    }
+
+    /** A field of the message {@code M<owner>}. Its messages have a later type, so that all values end. */
+    private record Field(int owner, int number, Kind kind, int type) {
+        String fullName() {
+            return "t." + typeName(owner) + ".f" + number;
+        }
+
+        String declaration() {
+            String message = ".t." + typeName(type);
+            return switch (kind) {
+                        case TEXT -> "string";
+                        case NUMBERS -> "repeated int32";
+                        case MESSAGE, CHILD -> message;
+                        case LIST, CONTAINER, CHILD_LIST -> "repeated " + message;
+                        case MAP -> "map<string," + message + ">";
+                    }
+                    + " f" + number + " = " + number;
+        }
+    }
+
+    private static String typeName(int index) {
+        return index == 0 ? "Root" : "M" + index;
+    }
+
+    /** One case. Each step of the chain removes some more fields. */
+    private static final class Case implements AutoCloseable {
+        final Random random;
+        final boolean isDeep;
+        final List<Field> fields = new ArrayList<>();
+        final List<Migration> chain = new ArrayList<>();
+        final KvStore store = Sample.store();
+        final ConfigRoot root;
+        final Schema last;
+
+        Case(long seed) {
+            random = new Random(seed);
+            isDeep = random.nextBoolean();
+            fields.add(new Field(0, 9, Kind.CONTAINER, 1));
+            for (int owner = 0; owner < TYPES; owner++) {
+                for (int number = 2; number < 6; number++) {
+                    int kinds = owner == TYPES - 1 ? 2 : Kind.values().length;
+                    int type = owner + 1 + random.nextInt(Math.max(1, TYPES - 1 - owner));
+                    fields.add(new Field(owner, number, Kind.values()[random.nextInt(kinds)], type));
+                }
+            }
+            Schema schema = schema();
+            ConfigRoot.builder(store, schema).create(message(schema.root(), "")).close();
+            root = ConfigRoot.load(store);
+            for (int steps = 1 + random.nextInt(3); steps > 0; steps--) {
+                List<FieldDescriptor> reachable = new ArrayList<>();
+                addReachable(schema.root(), reachable);
+                reachable.removeIf(field -> !field.getName().matches("f[2-5]"));
+                if (!reachable.isEmpty()) {
+                    String name =
+                            reachable.get(random.nextInt(reachable.size())).getFullName();
+                    fields.removeIf(field -> field.fullName().equals(name));
+                    schema = schema();
+                    chain.add(Migration.to(schema).drop(name));
+                }
+            }
+            last = schema;
+        }
+
+        private static void addReachable(Descriptor type, List<FieldDescriptor> found) {
+            for (FieldDescriptor field : type.getFields()) {
+                found.add(field);
+                if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                    addReachable(field.getMessageType(), found);
+                }
+            }
+        }
+
+        private Schema schema() {
+            ProtoFile file = new ProtoFile("proto3");
+            for (int type = 0; type < TYPES; type++) {
+                List<String> declarations = new ArrayList<>(List.of("string id = 1"));
+                int owner = type;
+                fields.stream()
+                        .filter(field -> field.owner == owner)
+                        .forEach(field -> declarations.add(field.declaration()));
+                file.message(typeName(type), declarations.toArray(String[]::new));
+            }
+            Schema.Builder schema = file.schema().deepMerge(isDeep);
+            for (Field field : fields) {
+                switch (field.kind) {
+                    case CONTAINER -> schema.child(field.fullName(), "id");
+                    case CHILD, CHILD_LIST -> schema.child(field.fullName());
+                    default -> {}
+                }
+            }
+            return schema.build();
+        }
+
+        Message message(Descriptor type, String id) {
+            Message.Builder message = DynamicMessage.newBuilder(type).setField(type.findFieldByNumber(1), id);
+            type.getFields().stream()
+                    .filter(field -> field.getNumber() > 1 && (field.getNumber() == 9 || random.nextInt(3) > 0))
+                    .forEach(field -> set(message, field));
+            return message.build();
+        }
+
+        private void set(Message.Builder message, FieldDescriptor field) {
+            message.clearField(field);
+            for (String id : List.of("a", "b", "c")) {
+                if (random.nextInt(3) == 0) {
+                    continue;
+                }
+                Object value = switch (field.getJavaType()) {
+                    case STRING -> "v" + random.nextInt(1_000);
+                    case INT -> random.nextInt(1_000);
+                    default ->
+                        field.isMapField() ? entry(field.getMessageType(), id) : message(field.getMessageType(), id);
+                };
+                if (field.isRepeated()) {
+                    message.addRepeatedField(field, value);
+                } else {
+                    message.setField(field, value);
+                }
+            }
+        }
+
+        private Message entry(Descriptor type, String key) {
+            FieldDescriptor value = type.findFieldByNumber(2);
+            return DynamicMessage.newBuilder(type)
+                    .setField(type.findFieldByNumber(1), key)
+                    .setField(value, message(value.getMessageType(), key))
+                    .build();
+        }
+
+        /** Replaces one field of some nodes. */
+        void edit(ConfigBranch branch) {
+            for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
+                List<String> paths = paths(branch.head());
+                String path = paths.get(random.nextInt(paths.size()));
+                Message.Builder node = branch.getDeep(path).toBuilder();
+                List<FieldDescriptor> all = node.getDescriptorForType().getFields();
+                if (all.size() > 1) {
+                    set(node, all.get(1 + random.nextInt(all.size() - 1)));
+                    branch.put(path, node.build());
+                }
+            }
+        }
+
+        void migrate(ConfigBranch branch) {
+            chain.forEach(branch::migrate);
+        }
+
+        @Override
+        public void close() {
+            root.close();
+            store.close();
+        }
+    }
+
+    private static List<String> paths(ConfigSnapshot state) {
+        return state.find("/**").map(FoundNode::path).toList();
+    }
+
+    /** The model: the fields that a newer type still has. */
+    private static Message copy(Message message, Descriptor type) {
+        Message.Builder copy = DynamicMessage.newBuilder(type);
+        message.getAllFields().forEach((old, value) -> {
+            FieldDescriptor field = type.findFieldByNumber(old.getNumber());
+            Function<Object, Object> each =
+                    one -> one instanceof Message inner ? copy(inner, field.getMessageType()) : one;
+            if (field != null) {
+                copy.setField(
+                        field,
+                        value instanceof List<?> list ? list.stream().map(each).toList() : each.apply(value));
+            }
+        });
+        return copy.build();
+    }
+
+    /** Returns the hash of a new tree with a content, which would differ with any leftover or any other encoding. */
+    private static RevisionId revision(Schema schema, Message content) {
+        try (KvStore store = Sample.store();
+                ConfigRoot fresh = ConfigRoot.builder(store, schema).create(copy(content, schema.root()))) {
+            return fresh.head().commit().revision();
+        }
+    }
+
+    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
+    void onlyDroppedValuesAreLostAndHistoryStays(@ForAll long seed) {
+        try (Case test = new Case(seed)) {
+            IntStream.range(0, 3).forEach(round -> test.edit(test.root));
+            ConfigSnapshot before = test.root.head();
+            ByteString content = before.getDeep("/").toByteString();
+            test.root.tag("before", "main");
+
+            test.migrate(test.root);
+
+            ConfigSnapshot after = test.root.head();
+            assertThat(after.commit().revision()).isEqualTo(revision(test.last, before.getDeep("/")));
+            assertThat(test.root.at("before").getDeep("/").toByteString()).isEqualTo(content);
+            for (String path : paths(after)) {
+                // A commit that changed only a dropped value in a list has set nothing that is left.
+                Map<String, Commit> earlier = new TreeMap<>(before.blame(path));
+                after.blame(path).forEach((field, commit) -> {
+                    assertThat(commit.sequence())
+                            .as("%s %s", path, field)
+                            .isLessThanOrEqualTo(before.commit().sequence());
+                    if (after.schema()
+                                    .get(after.get(path), FieldPath.parse(field))
+                                    .value()
+                            instanceof String) {
+                        assertThat(commit).as("%s %s", path, field).isEqualTo(earlier.get(field));
+                    }
+                });
+            }
+            test.edit(test.root);
+            test.root.restore("/", "before");
+            assertThat(test.root.head().commit().revision())
+                    .isEqualTo(after.commit().revision());
+            assertThat(test.root.verify().faults()).isEmpty();
+        }
+    }
+
+    /** The model merges in a second tree that has had the newest schema from its beginning. */
+    @Property(tries = 800, shrinking = ShrinkingMode.OFF)
+    void aMergeAcrossMigrationsIsThatOfTheConvertedStates(@ForAll long seed, @ForAll boolean catchesUp) {
+        try (Case test = new Case(seed);
+                KvStore store = Sample.store();
+                ConfigRoot model =
+                        ConfigRoot.builder(store, test.last).create(copy(test.root.getDeep("/"), test.last.root()))) {
+            ConfigBranch old = test.root.branch("old", "main");
+            test.edit(old);
+            test.edit(test.root);
+            test.migrate(test.root);
+            test.edit(test.root);
+            model.branch("old", "main").put("/", copy(old.getDeep("/"), test.last.root()));
+            model.put("/", copy(test.root.getDeep("/"), test.last.root()));
+            MergeChoice choice = test.random.nextBoolean() ? MergeChoice.OURS : MergeChoice.THEIRS;
+            String into = catchesUp ? "old" : "main";
+            String from = catchesUp ? "main" : "old";
+            List<String> expected = places(model.branch(into).previewMerge(from));
+
+            List<String> conflicts = places(test.root.branch(into).previewMerge(from));
+            Commit merged = test.root.branch(into).merge(from, conflict -> choice);
+
+            assertThat(conflicts).containsAll(expected);
+            assertThat(merged.revision())
+                    .isEqualTo(
+                            model.branch(into).merge(from, conflict -> choice).revision());
+            assertThat(test.root.verify().faults()).isEmpty();
+        }
+    }
+
+    private static List<String> places(ConfigPreview preview) {
+        return preview.conflicts().stream()
+                .map(conflict -> conflict.path() + " " + conflict.field())
+                .sorted(Comparator.naturalOrder())
+                .toList();
+    }
+
+    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
+    void migratingAndMergingCommuteWhereNeitherConflicts(@ForAll long seed) {
+        try (Case test = new Case(seed)) {
+            test.edit(test.root.branch("old", "main"));
+            test.edit(test.root);
+            ConfigBranch mergedFirst = test.root.branch("merged-first", "main");
+            test.migrate(test.root);
+            if (places(mergedFirst.previewMerge("old")).isEmpty()
+                    && places(test.root.previewMerge("old")).isEmpty()) {
+                mergedFirst.merge("old");
+                test.migrate(mergedFirst);
+
+                assertThat(test.root.merge("old").revision())
+                        .isEqualTo(mergedFirst.head().commit().revision());
+            }
+        }
+    }
+
+    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
+    void convertingOnlyTheNewerCommitsGivesTheSameStateAndCounts(@ForAll long seed) {
+        try (Case test = new Case(seed)) {
+            for (Migration migration : test.chain) {
+                PreparedMigration early = test.root.prepareMigration(migration, nodes -> {});
+                Map<String, Long> unused = early.lostValues();
+                test.edit(test.root);
+                Message content = test.root.getDeep("/");
+
+                assertThat(early.lostValues())
+                        .isEqualTo(test.root
+                                .prepareMigration(migration, nodes -> {})
+                                .lostValues());
+                assertThat(early.submit().commit().revision()).isEqualTo(revision(migration.schema(), content));
+            }
+        }
+    }
+}
