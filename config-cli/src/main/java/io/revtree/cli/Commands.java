@@ -14,6 +14,7 @@ import io.revtree.cli.admin.access.AccessCommand;
 import io.revtree.cli.admin.reconcile.ReconcileCommand;
 import io.revtree.cli.admin.schema.InitCommand;
 import io.revtree.cli.admin.schema.KeygenCommand;
+import io.revtree.cli.admin.schema.MigrateCommand;
 import io.revtree.cli.admin.schema.RekeyCommand;
 import io.revtree.cli.admin.schema.SchemaCommand;
 import io.revtree.cli.completion.CompleteCommand;
@@ -74,7 +75,8 @@ final class Commands {
             new Group("Start")
                     .with("demo", DemoCommand.class)
                     .with("init", InitCommand.class)
-                    .with("schema", SchemaCommand.class),
+                    .with("schema", SchemaCommand.class)
+                    .with("migrate", MigrateCommand.class),
             new Group("Read")
                     .with("get", GetCommand.class)
                     .with("ls", LsCommand.class)

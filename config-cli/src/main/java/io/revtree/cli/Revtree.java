@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
             "  REVTREE_TOKEN     your token for the server, if there is no --token-file; it wins over a login",
             "  REVTREE_AUTHOR    the author of commits, if there is no --author",
             "  REVTREE_KEY_FILE  the file with the private key of secrets, if there is no --key-file",
-            "  REVTREE_PROTOC    the protobuf compiler that init and schema use"
+            "  REVTREE_PROTOC    the protobuf compiler that init, schema and migrate use"
         })
 final class Revtree implements Program, Runnable {
 

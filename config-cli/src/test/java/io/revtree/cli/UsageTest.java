@@ -71,6 +71,7 @@ class UsageTest {
                 "access",
                 "keygen",
                 "rekey",
+                "migrate",
                 "copy",
                 "backup",
                 "verify",

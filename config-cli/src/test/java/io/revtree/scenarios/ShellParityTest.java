@@ -75,6 +75,7 @@ class ShellParityTest {
             "access",
             "keygen",
             "rekey",
+            "migrate",
             "copy",
             "backup",
             "prune",

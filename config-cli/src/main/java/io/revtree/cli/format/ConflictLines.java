@@ -101,6 +101,9 @@ public final class ConflictLines {
 
     private static String sides(Conflict conflict, Json json) {
         List<@Nullable ConflictValue> values = values(conflict);
+        if (!conflict.field().isEmpty() && values.stream().allMatch(Objects::isNull)) {
+            return "changed in a field that was removed, or that the schema cannot show";
+        }
         FieldPath field = field(conflict, values);
         boolean isRun = values.stream().anyMatch(value -> value != null && value.count() > 0);
         List<String> texts = conflict.field().isEmpty()

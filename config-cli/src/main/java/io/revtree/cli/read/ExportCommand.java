@@ -106,6 +106,7 @@ public final class ExportCommand extends RevealingCommand {
                     tree.head(),
                     tree.json(),
                     state,
+                    tree.service()::at,
                     (named, split, previous) -> keep(named, commit, split, previous),
                     ProgressPrinter.ofFolders(terminal()));
         }

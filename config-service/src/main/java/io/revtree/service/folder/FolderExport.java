@@ -1,6 +1,7 @@
 package io.revtree.service.folder;
 
 import com.google.protobuf.Message;
+import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.folder.ApplyOptions;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,6 +75,7 @@ public final class FolderExport {
     private final TreeHead head;
     private final Json json;
     private final TreeState state;
+    private final Function<String, TreeState> states;
     private final FolderListener listener;
     private final FolderTexts folder;
 
@@ -80,7 +83,14 @@ public final class FolderExport {
     private final @Nullable Manifest old;
 
     private FolderExport(
-            Path directory, Options options, TreeHead head, Json json, TreeState state, FolderListener listener) {
+            Path directory,
+            Options options,
+            TreeHead head,
+            Json json,
+            TreeState state,
+            Function<String, TreeState> states,
+            FolderListener listener) {
+        this.states = states;
         this.directory = directory;
         this.options = options;
         this.head = head;
@@ -96,13 +106,18 @@ public final class FolderExport {
         }
     }
 
-    /** Exports a state of a tree. Errors in files and progress go to the listener. */
+    /**
+     * Exports a state of a tree. Errors in files and progress go to the listener.
+     *
+     * @param states returns the state of a commit, by whose schema files from before a migration are read
+     */
     public static Result run(
             Path directory,
             Options options,
             TreeHead head,
             Json json,
             TreeState state,
+            Function<String, TreeState> states,
             Keeper keeper,
             FolderListener listener) {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
@@ -112,7 +127,7 @@ public final class FolderExport {
             throw RequestException.malformed(directory + " has no " + Manifest.FILE
                     + " yet; say which nodes get files, as in --split / or --split '/sites/*'");
         }
-        return new FolderExport(directory, options, head, json, state, listener).export(keeper);
+        return new FolderExport(directory, options, head, json, state, states, listener).export(keeper);
     }
 
     private Result export(Keeper keeper) {
@@ -128,7 +143,7 @@ public final class FolderExport {
         Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
         FolderFaults unreadable = new FolderFaults();
         FolderFiles files = new FolderFiles(
-                folder, Objects.requireNonNullElse(old, unexported), layout, present, unreadable, listener);
+                folder, Objects.requireNonNullElse(old, unexported), layout, present, unreadable, null, listener);
 
         // Compare them.
         List<NodeFile> kept = new ArrayList<>();
@@ -153,11 +168,13 @@ public final class FolderExport {
             String remedy = "; correct the files, or add " + FORCE;
             // A plan reads the files by their own patterns, and by the newest schema.
             if (old == null
-                    || (isSameFolder && state.commit().id().equals(head.commit().id()))) {
+                    || (isSameFolder && state.commit().id().equals(head.commit().id()) && unreadable.isEmpty())) {
                 unreadable.refuse(folder.folder(), listener, remedy);
                 refuseEdits(files);
             } else {
-                refuseEdits(FolderFiles.of(folder, head.schema(), listener, remedy));
+                OlderFiles older = new OlderFiles(folder, old, head.schema(), () -> origins(old), states, listener);
+                refuseEdits(FolderFiles.of(folder, head.schema(), older, listener, remedy));
+                refuseEdits("in fields that a migration has removed, in ", older.edited(), "delete these fields there");
             }
         }
         boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files);
@@ -205,6 +222,27 @@ public final class FolderExport {
                 throw e;
             }
         }
+    }
+
+    /** Returns the commit of the folder's base, and that of its export. */
+    private List<String> origins(Manifest manifest) {
+        String exported = manifest.commit();
+        CommitId base = null;
+        try {
+            Folder empty = new Folder(
+                    manifest.name(),
+                    manifest.patterns(),
+                    exported == null ? null : CommitId.parse(exported),
+                    Map.of(),
+                    manifest.exportedPatterns());
+            base = plan(empty, compared -> {}).report().baseCommit();
+        } catch (ConfigException e) {
+            // The base is not known, or the caller may not see it.
+        }
+        return Stream.of(Objects.toString(base, null), exported)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 
     private String name() {

@@ -44,6 +44,10 @@ final class FolderFaults {
         }
     }
 
+    synchronized boolean isEmpty() {
+        return count == 0;
+    }
+
     synchronized void addAll(FolderFaults others) {
         others.first.forEach(fault -> add(fault.file, fault.line, fault.column, fault.problem));
         count += others.count - others.first.size();

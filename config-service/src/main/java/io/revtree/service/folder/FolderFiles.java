@@ -34,13 +34,18 @@ public final class FolderFiles {
     private final Map<String, Message> nodes = new LinkedHashMap<>();
     private final Map<String, SourceMap> maps = new HashMap<>();
 
-    /** Parses the files on all processors. Those with errors are left out. */
+    /**
+     * Parses the files on all processors. Those with errors are left out.
+     *
+     * @param older the second try for a file that cannot be read; null for none
+     */
     FolderFiles(
             FolderTexts folder,
             Manifest manifest,
             Layout layout,
             Map<String, NodeFile> files,
             FolderFaults faults,
+            @Nullable OlderFiles older,
             FolderListener listener) {
         this.folder = folder;
         this.manifest = manifest;
@@ -51,7 +56,7 @@ public final class FolderFiles {
         @Nullable Message[] parsed = new Message[all.size()];
         Runnable counter = listener.counter("of " + all.size() + " checked");
         IntStream.range(0, parsed.length).parallel().forEach(i -> {
-            parsed[i] = parser.parse(all.get(i), faults);
+            parsed[i] = older == null ? parser.parse(all.get(i), faults) : parse(all.get(i), older, faults);
             counter.run();
         });
         for (int i = 0; i < parsed.length; i++) {
@@ -60,6 +65,17 @@ public final class FolderFiles {
                 nodes.put(all.get(i).path().toString(), node);
             }
         }
+    }
+
+    private @Nullable Message parse(NodeFile file, OlderFiles older, FolderFaults faults) {
+        FolderFaults own = new FolderFaults();
+        Message node = parser.parse(file, own);
+        Message converted = node == null ? older.read(file) : null;
+        if (converted != null) {
+            return converted;
+        }
+        faults.addAll(own);
+        return node;
     }
 
     /** Reads a folder for a merge into a state. It also refuses a file such as {@code b.txt} in place of the file of an existing node. */
@@ -87,11 +103,12 @@ public final class FolderFiles {
      * @throws InputException after all errors of all files have been reported
      */
     public static FolderFiles of(FolderTexts folder, Schema schema, FolderListener listener) {
-        return of(folder, schema, listener, "");
+        return of(folder, schema, null, listener, "");
     }
 
     /** @param remedy the end of the line that counts the errors */
-    static FolderFiles of(FolderTexts folder, Schema schema, FolderListener listener, String remedy) {
+    static FolderFiles of(
+            FolderTexts folder, Schema schema, @Nullable OlderFiles older, FolderListener listener, String remedy) {
         FolderFaults faults = folder.faults();
         String text = folder.texts().get(Manifest.FILE);
         Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
@@ -105,6 +122,7 @@ public final class FolderFiles {
                         layout,
                         layout.filesOf(folder.texts().keySet(), folder, faults),
                         faults,
+                        older,
                         listener);
             } catch (ConfigException e) {
                 faults.add(folder.shown(Manifest.FILE), String.valueOf(e.getMessage()));

@@ -127,7 +127,7 @@ final class Layout {
     }
 
     /** Returns the node of a file, or throws an {@link InputException} that says why it has none. */
-    private NodeFile file(String name) {
+    NodeFile file(String name) {
         String stem = Objects.requireNonNullElse(FileNames.withoutEnding(name), "");
         List<String> segments = new ArrayList<>();
         Level level = stem.equals(FileNames.ROOT) ? root : levelOf(stem, segments, name.substring(stem.length()));

@@ -58,7 +58,11 @@ final class Undoing implements UndoEdits {
                 if (place.isRoot() && root.at(before).revision().equals(next.revision())) {
                     throw changedNoValue(next);
                 }
-                if (Bridge.CORE.isSchemaUpgrade(root.at(next.id().toString()))) {
+                ConfigSnapshot after = root.at(next.id().toString());
+                if (place.isRoot() && Bridge.bringsMigration(root.at(before).schema(), after.schema())) {
+                    throw cannotUndo(next, "has brought a migration, which a tree cannot give back");
+                }
+                if (Bridge.CORE.isSchemaUpgrade(after)) {
                     continue;
                 }
                 transaction.restore(place.toString(), before);
@@ -71,7 +75,8 @@ final class Undoing implements UndoEdits {
                     undone = next;
                     return;
                 }
-                // The commit only merged a resealing, or is undone at places below.
+                // The commit only merged a resealing, has only changed fields that are removed, or is undone at places
+                // below.
             }
         }
         throw refusal(path + ": nothing is left to undo; "
@@ -93,6 +98,10 @@ final class Undoing implements UndoEdits {
         String what = commit.parents().size() > 1
                 ? "is a merge that changed no value"
                 : "changed only the schema, which a tree cannot give back";
+        return cannotUndo(commit, what);
+    }
+
+    private static RequestException cannotUndo(Commit commit, String what) {
         return refusal("commit " + shortId(commit) + " " + what
                 + "; to take back an earlier change, name its place (undo PATH) or its commit (revert REV)");
     }

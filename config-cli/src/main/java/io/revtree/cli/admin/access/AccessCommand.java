@@ -94,7 +94,7 @@ public final class AccessCommand extends ServiceCommand {
                 ConfigRoot empty = ConfigRoot.builder(
                                 memory, schema.toBuilder().rules(false).build())
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
-            AccessRules rules = read(new Patterns(empty));
+            AccessRules rules = read(new Patterns(empty, schema, this::note));
             noteIdleProtections(rules, branches);
             if (path == null) {
                 report(rules, out);

@@ -2,28 +2,15 @@ package io.revtree.cli.admin.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.revtree.ChangeId;
 import io.revtree.CommitId;
-import io.revtree.CommitOptions;
 import io.revtree.CommitOutcome;
-import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Keyring;
-import io.revtree.PreparedCommit;
-import io.revtree.RuleViolationException;
 import io.revtree.Schema;
-import io.revtree.UnexpectedChangeException;
-import io.revtree.cli.command.Author;
-import io.revtree.cli.command.ExpectOption;
-import io.revtree.cli.command.IgnoreRulesOption;
-import io.revtree.cli.command.KeepViolationsOption;
-import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.format.ViolationLines;
-import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
 import io.revtree.cli.proto.SchemaFolder;
 import io.revtree.cli.proto.SchemaSources;
@@ -33,7 +20,6 @@ import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.FolderStatus;
 import io.revtree.folder.Folders;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.service.folder.FileSchemas;
 import io.revtree.service.proto.SchemaText;
 import io.revtree.service.text.Text;
@@ -60,7 +46,7 @@ import picocli.CommandLine.Parameters;
         name = "schema",
         description = {
             "Print the schema of the tree as .proto text, or give the branch a newer version.",
-            "A newer version has all that the older one has, under any names. Each change is printed as a line, and then the commit's id."
+            "A newer version has all that the older one has, under any names; migrate removes fields. Each change is printed as a line, and then the commit's id."
         },
         footer = {
             "",
@@ -125,49 +111,13 @@ public final class SchemaCommand extends ServiceCommand {
     private List<Path> files = List.of();
 
     @Option(
-            names = "--child",
-            paramLabel = "FIELD[=KEY]",
-            description = "Also a child, as for init. Children of the older version stay children.")
-    private List<String> children = List.of();
-
-    @Option(
-            names = "--include",
-            paramLabel = "DIR",
-            description = "Where .proto files import from; by default the folder of each.")
-    private List<Path> includes = List.of();
-
-    @Option(names = "--dry-run", description = "Only print what the newer version changes, and the id of that change.")
-    private boolean dryRun;
-
-    @Option(
             names = {"-m", "--message"},
             paramLabel = "TEXT",
             description = "The message of the commit.")
     private String message = "schema";
 
     @Mixin
-    private MergeOptions merging = new MergeOptions();
-
-    @Mixin
-    private RuleOptions rules = new RuleOptions();
-
-    @Mixin
-    private SecretOptions secrets = new SecretOptions();
-
-    @Mixin
-    private KeyFileOption keyFile = new KeyFileOption();
-
-    @Mixin
-    private KeepViolationsOption keepViolations = new KeepViolationsOption();
-
-    @Mixin
-    private IgnoreRulesOption ignoreRules = new IgnoreRulesOption();
-
-    @Mixin
-    private ExpectOption expect = new ExpectOption();
-
-    @Mixin
-    private Author author = new Author();
+    private SchemaChangeOptions change = new SchemaChangeOptions();
 
     @Override
     protected boolean isPaged() {
@@ -175,17 +125,14 @@ public final class SchemaCommand extends ServiceCommand {
     }
 
     private boolean changes() {
-        return !files.isEmpty() || merging.isGiven() || rules.isGiven() || secrets.isGiven();
+        return !files.isEmpty() || change.declares();
     }
 
     @Override
     protected void run(Output out) {
         boolean printsProtos = all || !names.isEmpty() || descriptorSet != null;
         boolean prints = printsProtos || output != null || folder != null || jsonSchema != null;
-        boolean lacksFiles = files.isEmpty() && !(includes.isEmpty() && children.isEmpty());
-        boolean commits =
-                dryRun || expect.id() != null || keepViolations.isGiven() || ignoreRules.isGiven() || keyFile.isGiven();
-        if (lacksFiles || (changes() ? prints : commits)) {
+        if ((files.isEmpty() && change.needsFiles()) || (changes() ? prints : change.needsCommit())) {
             throw usage(
                     "--schema takes a newer version, with --child, --include, --expect and --dry-run;"
                             + " the options for merges, rules and secrets change the schema with or without it;"
@@ -198,12 +145,9 @@ public final class SchemaCommand extends ServiceCommand {
         if (folder == null ? withService : !names.isEmpty() || output != null) {
             throw usage("--dir DIR writes all files, with or without --with-service; it takes no NAME and no --output");
         }
-        List<ChildDeclaration> declared = ChildDeclaration.parse(children);
-        merging.check();
-        rules.check();
-        secrets.check();
+        change.check();
         if (changes()) {
-            upgrade(storeFor(files.isEmpty() ? "a change of the schema" : "schema --schema"), declared, out);
+            upgrade(storeFor(files.isEmpty() ? "a change of the schema" : "schema --schema"), out);
         } else if (jsonSchema != null) {
             printJsonSchema(new FileSchemas(stored()), jsonSchema.isEmpty() ? "/" : jsonSchema, out);
         } else {
@@ -244,7 +188,7 @@ public final class SchemaCommand extends ServiceCommand {
                 printOtherFiles("References", schema.references(), schema, out);
                 printOtherFiles("Unique fields", withoutValues(schema.uniqueFields()), schema, out);
                 printOtherFiles("Secrets", withoutValues(schema.secretFields()), schema, out);
-                rules.noteIdleRules(schema, this::note);
+                change.rules.noteIdleRules(schema, this::note);
             }
         }
     }
@@ -298,39 +242,33 @@ public final class SchemaCommand extends ServiceCommand {
         }
     }
 
-    private void upgrade(StoreAddress address, List<ChildDeclaration> declared, Output out) {
+    private void upgrade(StoreAddress address, Output out) {
         Schema stored = stored();
-        FileDescriptorSet set = files.isEmpty() ? stored.files() : schemaFiles().read(files, includes, stored.files());
-        Schema.Builder builder = Schema.builder(set, stored.toString()).anyTypes(set);
-        declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
-        merging.addTo(builder);
-        rules.addTo(builder);
-        secrets.addTo(builder);
-        Schema newer = builder.childrenOf(stored).build();
-        Set<String> known = new StoredFiles(stored.files()).childFields();
-        declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
+        Schema newer = change.compile(stored, files, terminal());
         Schema result = stored.upgradedTo(newer);
-        secrets.checkKeyOf(result);
+        change.secrets.checkKeyOf(result);
         SecretNotes sealing = new SecretNotes(stored, result);
         String branch = Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN);
         Keyring keyring = keyringFor(stored);
-        try (KvStore store = KvStores.open(dryRun ? address.urlToRead() : address.urlToWrite());
+        try (KvStore store = KvStores.open(change.isDryRun ? address.urlToRead() : address.urlToWrite());
                 ConfigRoot root = withKeyring(ConfigRoot.builder(store, newer), keyring)
                         .branch(branch)
-                        .author(author.name(terminal()))
+                        .author(change.author.name(terminal()))
                         .load()) {
             if (ConfigRoot.formatVersion(store) > 1) {
                 noteLockedOut(stored, result);
             }
             stored.changesTo(newer).forEach(out::line);
-            merging.noteIdleKeys(newer.isDeepMerge() || stored.isDeepMerge(), this::note);
-            if (!stored.hasRules()) {
-                rules.noteIdleRules(newer, this::note);
+            change.noteIdle(stored, newer, this::note);
+            if (!files.isEmpty() || change.secrets.isGiven()) {
+                change.secrets.noteSensitiveFields(result, this::note);
             }
-            if (!files.isEmpty() || secrets.isGiven()) {
-                secrets.noteSensitiveFields(result, this::note);
-            }
-            CommitOutcome outcome = end(root.with(commitOptions()).prepareUpgradeSchema(message), out);
+            CommitOutcome outcome = change.end(
+                    root.with(change.commitOptions()).prepareUpgradeSchema(message),
+                    sealing::remedy,
+                    this::landed,
+                    terminal(),
+                    out);
             out.flush();
             if (outcome == null) {
                 sealing.tellPlanned(this::note);
@@ -340,14 +278,6 @@ public final class SchemaCommand extends ServiceCommand {
                     noteFolders(root.folders(), outcome.commit().id());
                 }
             }
-        } catch (RuleViolationException e) {
-            e.violations().forEach(new ViolationLines(out)::print);
-            out.flush();
-            throw new CommandFault(ViolationLines.refusal(e) + ". " + sealing.remedy(e.violations()), e);
-        } catch (UnexpectedChangeException e) {
-            out.flush();
-            ExpectOption.tell(e.preview().changeId(), terminal());
-            throw e;
         }
     }
 
@@ -365,12 +295,12 @@ public final class SchemaCommand extends ServiceCommand {
 
     /** Returns the keys that open the stored secrets: those of --seal-with if they do, else those of --key-file. */
     private @Nullable Keyring keyringFor(Schema stored) {
-        Keyring named = keyFile.readForCommit(terminal());
-        Keyring sealing = secrets.keyringWith(stored.sealingKey());
+        Keyring named = change.keyFile.readForCommit(terminal());
+        Keyring sealing = change.secrets.keyringWith(stored.sealingKey());
         if (sealing != null) {
             return sealing;
         }
-        keyFile.noteIfUseless(stored, this::note);
+        change.keyFile.noteIfUseless(stored, this::note);
         return named;
     }
 
@@ -391,34 +321,5 @@ public final class SchemaCommand extends ServiceCommand {
                     + (gainsRules ? ". Later programs need config-rules to commit" : "")
                     + (gainsSecrets ? ". Writing a secret needs config-secrets" : ""));
         }
-    }
-
-    private CommitOptions commitOptions() {
-        ChangeId expected = expect.id();
-        CommitOptions options = CommitOptions.standard();
-        options = expected == null ? options : options.expect(expected);
-        options = keepViolations.isGiven() ? options.keepViolations() : options;
-        return ignoreRules.isGiven() ? options.ignoreRules() : options;
-    }
-
-    /** Commits or previews an upgrade. Returns the outcome; null for a dry run. */
-    private @Nullable CommitOutcome end(PreparedCommit upgrade, Output out) {
-        if (dryRun) {
-            out.flush();
-            ConfigPreview preview = upgrade.preview();
-            ExpectOption.tell(preview.changeId(), terminal());
-            if (!preview.violations().isEmpty()) {
-                throw new RuleViolationException(preview.violations(), preview.violationCount());
-            }
-            return null;
-        }
-        CommitOutcome outcome = upgrade.submit();
-        if (outcome.kind() == CommitOutcome.Kind.UNCHANGED) {
-            note("nothing changed");
-        } else {
-            landed("commit " + outcome.commit().id() + " was made");
-            out.line(outcome.commit().id().toString());
-        }
-        return outcome;
     }
 }
