@@ -24,6 +24,7 @@ enum Action {
     APPLY(10),
     READ(2),
     CHANGE_SCHEMA(3),
+    MIGRATE(3),
     PAUSE(2),
     DISCONNECT(1),
     RESUME(2),

@@ -5,15 +5,18 @@ import static io.revtree.simulation.Installation.PUSH;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.Migration;
 import io.revtree.Schema;
+import io.revtree.status.Reconcilers;
 import io.revtree.store.KvStore;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The commands of the admin, and the outages. None of them may change a value. */
+/** The commands of the admin, and the outages. None of them may change a value, except that a migration drops some. */
 final class AdminCommands {
     private final Installation product;
     private final AddressedDevices devices;
@@ -70,6 +73,49 @@ final class AdminCommands {
                         .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL)
                         .setType(FieldDescriptorProto.Type.TYPE_STRING));
         return Schema.builder(files.build(), "Net");
+    }
+
+    void migrate(Step step) {
+        String branch = step.chance("branch", 25) ? step.team().branch() : MAIN;
+        List<String> left = new ArrayList<>(Cell.REMOVABLE_FIELDS);
+        left.removeAll(product.removedFields(branch));
+        String field = step.choose("field", left);
+        Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
+        boolean pauses = step.chance("pause", 80) && reconcilers.status(PUSH).paused() == null;
+        String command = "revtree migrate --schema new.proto --drop Dev." + field + CheckedCalls.flags(branch, null);
+        log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
+        Values before = product.plain(branch);
+        if (pauses) {
+            reconcilers.pause(PUSH, "admin");
+        }
+        try {
+            product.migrate(
+                    branch,
+                    Migration.to(without(product.root().at(branch).schema(), field))
+                            .drop("Dev." + field));
+        } finally {
+            if (pauses) {
+                reconcilers.resume(PUSH);
+            }
+        }
+        if (!branch.equals(MAIN)) {
+            withOwnSchema.add(branch);
+        }
+        Intent.exactly(before.changesTo(
+                        before.mapped((cell, value) -> cell.field().equals(field) ? "" : value)))
+                .check(before, product.plain(branch));
+        history.migrated();
+    }
+
+    private static Schema without(Schema schema, String field) {
+        FileDescriptorSet.Builder files = schema.files().toBuilder();
+        int index =
+                schema.typesOf("/sites/*/devs/*").get(0).findFieldByName(field).getIndex();
+        files.getFileBuilderList().stream()
+                .flatMap(file -> file.getMessageTypeBuilderList().stream())
+                .filter(type -> type.getName().equals("Dev"))
+                .forEach(type -> type.removeField(index));
+        return Schema.of(files.build(), "Net");
     }
 
     /** Follows the advice of a reconciler that finds sealed texts in a field without the mark. */

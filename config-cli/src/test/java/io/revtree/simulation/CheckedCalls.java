@@ -103,10 +103,11 @@ final class CheckedCalls {
         String made = outcome.commit() == null ? old : outcome.commit().id().toString();
         Values after = product.plain(made);
 
-        intent.check(before, after);
+        List<String> removed = product.removedFields(made);
+        intent.without(removed).check(before, after);
         Predicate<Cell> isVisible =
                 cell -> user == User.ADMIN || !cell.isWithin(user.otherTeam().site());
-        checkShown(shown, old, made, isVisible);
+        checkShown(shown, old, made, isVisible.and(cell -> !removed.contains(cell.field())));
         if (branch.equals(Installation.MAIN)) {
             intent.required().keySet().stream()
                     .filter(cell -> isVisible.test(cell) && before.get(cell).equals(after.get(cell)))
@@ -133,10 +134,9 @@ final class CheckedCalls {
                     SealedText.isSealed(value) ? "(sealed)" : value); // each sealing gives another text
         }
         Promise.LANDS_AS_SHOWN.check(announced.equals(landed), "shown:", announced, "landed:", landed);
-        List<String> schema = product.root()
-                .at(old)
-                .schema()
-                .changesTo(product.root().at(made).schema());
+        List<String> schema = product.root().diff(old, made).schemaChanges().stream()
+                .map(SchemaChange::toString)
+                .toList();
         Promise.LANDS_AS_SHOWN.check(
                 shown.changes().schema().stream()
                         .map(SchemaChange::toString)

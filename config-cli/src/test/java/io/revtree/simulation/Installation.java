@@ -2,10 +2,12 @@ package io.revtree.simulation;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.FieldPath;
 import io.revtree.Keyring;
+import io.revtree.Migration;
 import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.SealedText;
@@ -99,7 +101,7 @@ final class Installation implements AutoCloseable {
 
     /** Returns the values of a revision as they are stored, with sealed secrets. */
     Values stored(String revision) {
-        return Values.of("/", root.at(revision).getDeep("/"));
+        return Values.ofTree(root.at(revision).getDeep("/"));
     }
 
     /** Returns the values of a revision with plain secrets. */
@@ -111,6 +113,14 @@ final class Installation implements AutoCloseable {
                                 value,
                                 absent -> Values.text(
                                         root.at(revision).reveal(cell.path(), Message.class), cell.field())));
+    }
+
+    /** Returns the fields that migrations have removed from a revision. */
+    List<String> removedFields(String revision) {
+        Descriptor type = root.at(revision).schema().typesOf("/sites/*/devs/*").get(0);
+        return Cell.REMOVABLE_FIELDS.stream()
+                .filter(field -> type.findFieldByName(field) == null)
+                .toList();
     }
 
     /** Returns whether a commit has changed the text of a secret, and not its value. */
@@ -145,6 +155,14 @@ final class Installation implements AutoCloseable {
                 .keyring(keyring)
                 .load()) {
             other.upgradeSchema("change the schema");
+        }
+    }
+
+    /** Migrates a branch from another process. */
+    void migrate(String branch, Migration migration) {
+        try (ConfigRoot other =
+                ConfigRoot.builder(store).clock(clock).branch(branch).load()) {
+            other.migrate(migration);
         }
     }
 

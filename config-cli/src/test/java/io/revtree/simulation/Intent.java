@@ -1,6 +1,8 @@
 package io.revtree.simulation;
 
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
@@ -12,6 +14,13 @@ import java.util.function.BiPredicate;
 record Intent(Map<Cell, String> required, BiPredicate<Cell, String> allowed) {
     static Intent exactly(Map<Cell, String> values) {
         return new Intent(values, (cell, value) -> false);
+    }
+
+    /** Returns this intent for a commit whose schema lacks some fields. Their values are gone, whatever was asked. */
+    Intent without(List<String> removed) {
+        Map<Cell, String> left = new TreeMap<>(required);
+        left.keySet().removeIf(cell -> removed.contains(cell.field()));
+        return new Intent(left, allowed.or((cell, value) -> removed.contains(cell.field())));
     }
 
     void check(Values before, Values after) {

@@ -212,6 +212,7 @@ final class ProductRun {
             case COPY_CHECKOUT -> folder.copy(step);
             case APPLY -> folder.apply(step);
             case CHANGE_SCHEMA -> admin.changeSchema(step);
+            case MIGRATE -> admin.migrate(step);
             case REKEY -> admin.rekey(step);
             case PRUNE -> admin.prune(step);
             case PAUSE -> admin.pause(step);

@@ -70,6 +70,11 @@ final class ServedHistory {
         devices.noteAddresses(after);
     }
 
+    /** Notes that a migration has dropped values. */
+    void migrated() {
+        head = product.plain(Installation.MAIN);
+    }
+
     List<Change> latest() {
         return changes.subList(Math.max(0, changes.size() - 6), changes.size());
     }

@@ -63,7 +63,8 @@ record Step(int number, Action action, long seed) {
     }
 
     Cell cell(Values tree) {
-        return new Cell(device(tree), chance("vlan", 40) ? "vlan" : choose("field", List.of("note", "pw", "pin")));
+        return new Cell(
+                device(tree), chance("vlan", 40) ? "vlan" : choose("field", List.of("note", "pw", "pin", "pager")));
     }
 
     String value(String field) {

@@ -35,7 +35,7 @@ final class TreeCommands {
     /** Returns the values of a new device. */
     static Values device(String path, UnaryOperator<String> valueOfField) {
         Values device = Values.NONE.with(new Cell(path, "name"), path.substring(path.lastIndexOf('/') + 1));
-        for (String field : List.of("ip", "vlan", "prof", "pw", "pin")) {
+        for (String field : List.of("ip", "vlan", "prof", "pw", "pin", "fax")) {
             device = device.with(new Cell(path, field), valueOfField.apply(field));
         }
         return device;
@@ -96,7 +96,9 @@ final class TreeCommands {
             throw new Step.Inapplicable(); // the manual says to set it again first
         }
         String to = step.newDevice();
-        Values moved = device(to, field -> tree.get(from, field)).with(new Cell(to, "note"), tree.get(from, "note"));
+        Values moved = device(to, field -> tree.get(from, field))
+                .with(new Cell(to, "note"), tree.get(from, "note"))
+                .with(new Cell(to, "pager"), tree.get(from, "pager"));
         Intent intent = Intent.exactly(tree.changesTo(tree.without(from).with(moved.cells())));
         calls.write(step, step.branch(), "mv " + from + " " + to, intent, Write.Edits.of(new Edit.Move(from, to)));
     }

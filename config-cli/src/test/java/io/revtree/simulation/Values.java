@@ -16,19 +16,30 @@ record Values(SortedMap<Cell, String> cells) {
 
     /** Returns the values of a node and of the nodes below it. */
     static Values of(String path, @Nullable Message node) {
+        return of(path, node, false);
+    }
+
+    /** Returns the values of a tree, which must have no others. */
+    static Values ofTree(Message root) {
+        return of("/", root, true);
+    }
+
+    private static Values of(String path, @Nullable Message node, boolean isWhole) {
         SortedMap<Cell, String> cells = new TreeMap<>();
         if (node != null) {
-            collect(path.equals("/") ? "" : path, node, cells);
+            collect(path.equals("/") ? "" : path, node, isWhole, cells);
         }
         return new Values(cells);
     }
 
-    private static void collect(String path, Message node, Map<Cell, String> cells) {
+    private static void collect(String path, Message node, boolean isWhole, Map<Cell, String> cells) {
+        Promise.NOTHING_UNASKED.check(
+                !isWhole || node.getUnknownFields().asMap().isEmpty(), path, "has a value in a removed field");
         node.getAllFields().forEach((field, value) -> {
             if (value instanceof List<?> children) {
                 for (Object each : children) {
                     Message child = (Message) each;
-                    collect(path + "/" + field.getName() + "/" + text(child, "name"), child, cells);
+                    collect(path + "/" + field.getName() + "/" + text(child, "name"), child, isWhole, cells);
                 }
             } else {
                 cells.put(new Cell(path, field.getName()), (String) value);
@@ -89,10 +100,14 @@ record Values(SortedMap<Cell, String> cells) {
         return changes;
     }
 
-    /** Returns the message of a node without children. */
+    /** Returns the message of a node without children, and without the fields that its type no longer has. */
     Message message(String path, Descriptor type) {
         Message.Builder node = DynamicMessage.newBuilder(type);
-        within(path).cells.forEach((cell, value) -> node.setField(type.findFieldByName(cell.field()), value));
+        within(path).cells.forEach((cell, value) -> {
+            if (type.findFieldByName(cell.field()) != null) {
+                node.setField(type.findFieldByName(cell.field()), value);
+            }
+        });
         return node.build();
     }
 }
