@@ -224,6 +224,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     LeafDiffs.goals(),
                     RuledCommits.goals(),
                     SealedImports.goals(),
+                    Migrations.goals(),
                     Rollbacks.goals(),
                     GrantedCalls.goals(),
                     OpenProposals.goals(),
