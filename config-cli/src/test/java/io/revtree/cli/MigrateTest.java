@@ -291,4 +291,40 @@ class MigrateTest {
             anna.run("migrate", "--schema", without()).fails(2, "needs the store itself");
         }
     }
+
+    @Test
+    void aProposedBranchShowsItsMigrationAsAChangeOfTheSchemaAndNeedsApprovalForProtectedNodes() throws IOException {
+        init();
+        done("branch", "next");
+        done("migrate", "--schema", without("modem"), "--drop", "modems", "--drop", "modem", "--branch", "next");
+        done("set", "/devs/b", "note=moved on");
+        Path access = revtree.file("access.yaml", "{rules: [], protect: [{branch: main, paths: ['/modems/**']}]}");
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        String anna = tokens.add("anna", Role.ADMIN);
+        String ben = tokens.add("ben", Role.ADMIN);
+        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
+                ConfigRoot root = ConfigRoot.load(store);
+                RevtreeServer server = TestServers.builder(root)
+                        .port(0)
+                        .tokens(tokens)
+                        .access(AccessFile.open(access, root))
+                        .start()) {
+            revtree.with("REVTREE_STORE", "")
+                    .with("REVTREE_SERVER", server.uri().toString())
+                    .with("REVTREE_TOKEN", anna);
+
+            assertThat(refusal("merge", "next")).contains("/modems/m", "protected");
+            done("propose", "next", "-m", "no modems");
+            assertThat(done("proposals", "1").out())
+                    .contains("- field net.Dev.modem")
+                    .doesNotContain("/devs/a");
+            assertThat(refusal("land", "1")).contains("1 more approval");
+            revtree.with("REVTREE_TOKEN", ben);
+            String change = done("proposals", "1").out().replaceFirst("(?s).*\nchange (\\w+).*", "$1");
+            done("approve", "1", "--expect", change);
+            done("land", "1");
+
+            assertThat(done("get", "/devs/a").out()).doesNotContain("modem", "unknown");
+        }
+    }
 }

@@ -5,6 +5,7 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param branch the name of the branch
  * @param info the author, the message and the expected change
  * @param before the tree of the head; an empty one for the first commit
- * @param compared the tree from which a preview and a change id count the change: that of the head, converted if the commit is a migration
+ * @param compared returns the tree from which a preview and a change id count the change: that of the head, converted if the commit
+ *     brings a migration
  * @param after the tree that the branch would have
  * @param schemaBefore the schema that the head links; null for the first commit
  * @param schemaAfter the schema that the commit would link
@@ -25,7 +27,7 @@ public record Candidate(
         String branch,
         CommitInfo info,
         Tree before,
-        Tree compared,
+        Supplier<Tree> compared,
         Tree after,
         @Nullable BlobId schemaBefore,
         BlobId schemaAfter,

@@ -77,25 +77,29 @@ public final class Gate {
      */
     public ConfigPreview preview(Candidate commit) {
         Findings findings = findings(commit);
-        List<ConfigChange> changes =
-                secrets.changesWithoutPlain(commit.schemaAfter(), commit.compared(), commit.after());
+        Tree before = commit.compared().get();
+        List<ConfigChange> changes = secrets.changesWithoutPlain(commit.schemaAfter(), before, commit.after());
         SchemaPair schemas = checks.rules().schemasOf(commit);
         return new ConfigPreview(
                 changes,
                 List.of(),
                 findings.listed(),
                 findings.count(),
-                changeId(commit),
+                changeId(commit, before),
                 schemas.changes(),
-                schemas.moves(commit.compared(), commit.after(), changes.size()));
+                schemas.moves(before, commit.after(), changes.size()));
+    }
+
+    /** Returns the id of a commit's change. */
+    public ChangeId changeId(Candidate commit) {
+        return changeId(commit, commit.compared().get());
     }
 
     /** Hashes by the linked schema: the program's may have other names, or lack children that a merge changes. */
-    public ChangeId changeId(Candidate commit) {
+    private ChangeId changeId(Candidate commit, Tree compared) {
         TreeContext types = linked.apply(commit.schemaAfter());
         Tree after = commit.after().in(types, stored.get());
-        Tree before =
-                commit.compared() == commit.after() ? after : commit.compared().in(types, stored.get());
+        Tree before = compared == commit.after() ? after : compared.in(types, stored.get());
         TreeSecrets sealed = secrets.of(commit.schemaAfter());
         return ChangeHash.of(
                 storeId,

@@ -2,6 +2,7 @@ package io.revtree.internal.commit.branch;
 
 import io.revtree.ChangeId;
 import io.revtree.ConfigPreview;
+import io.revtree.SchemaMismatchException;
 import io.revtree.Violation;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
@@ -14,6 +15,8 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.SkipChain;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.TreeContext;
@@ -133,12 +136,33 @@ final class Drafter {
                 ? null
                 : CatchUp.of(repository, guard.upstream().get(), landed.get().commit(), merged);
         if (merged == null || catchUp == null) {
+            if (removesChildren(own, brought)) {
+                was = base.tree().in(repository.storedContext(own), known);
+                now = withOlderTypes(after, was.context(), known);
+            }
             guard.judgeCommit(was, now, changesSchema);
             return update.with(after);
         }
         guard.judge().judge(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
         return new BranchUpdate.Merge(
                 after, merged, update instanceof BranchUpdate.Merge merge ? merge.schema() : null, true);
+    }
+
+    private boolean removesChildren(BlobId before, BlobId after) {
+        Schemas schemas = repository.schemas();
+        return schemas.bringsMigration(before, after)
+                && FieldRemoval.removesChildren(schemas.read(before), schemas.read(after));
+    }
+
+    /** Returns a tree with the types from before a migration. Only these show a guard the nodes that it removes, which may be protected. */
+    private static Tree withOlderTypes(Tree tree, TreeContext older, Tree stored) {
+        try {
+            return tree.in(older, stored);
+        } catch (SchemaMismatchException e) {
+            throw new SchemaMismatchException(
+                    "this commit removes child fields and fills new ones, so that its rights cannot be"
+                            + " judged; merge the commit of the migration first, and then the rest");
+        }
     }
 
     /** Returns the id of the change that a draft makes. */
@@ -185,15 +209,15 @@ final class Drafter {
             return;
         }
         if (!(update instanceof BranchUpdate.FastForward)) {
-            RemovedFieldCheck.refuseValues(schema, compared(base, update, next), next.tree());
+            RemovedFieldCheck.refuseValues(schema, start(base, update, next), next.tree());
         }
         if (repository.schemas().bringsMigration(base.commit().schema(), next.schema())) {
             migrations.admit(base, next.tree(), next.schema());
         }
     }
 
-    /** Returns the tree of the head with the types of the next state, and as a migration has converted it. */
-    private Tree compared(BranchHead base, BranchUpdate update, NextState next) {
+    /** Returns the tree of the head with the types of the next state; for a migration, as that has converted it. */
+    private Tree start(BranchHead base, BranchUpdate update, NextState next) {
         Tree tree = update instanceof BranchUpdate.Migrate migrate ? migrate.converted() : base.tree();
         return tree.in(next.tree().context(), landed.get().tree());
     }
@@ -271,7 +295,9 @@ final class Drafter {
                 branch,
                 info,
                 before,
-                update instanceof BranchUpdate.Migrate ? compared(base, update, next) : before,
+                () -> update instanceof BranchUpdate.Migrate
+                        ? start(base, update, next)
+                        : repository.schemas().converted(before, base.commit().schema(), next.tree(), next.schema()),
                 next.tree(),
                 base.commit().schema(),
                 next.schema(),

@@ -21,6 +21,8 @@ import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.object.StoredObject;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ConvertedChange;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
@@ -266,6 +268,21 @@ public final class Schemas {
     /** Returns the conversion that a state with one schema needs to meet one with another; null if it needs none. */
     public @Nullable ForwardConversion conversion(BlobId from, BlobId to) {
         return bringsMigration(from, to) ? new ForwardConversion(read(to)) : null;
+    }
+
+    /**
+     * Converts a hashed state with one schema for another, at a cost that follows its differences from a state with that other one.
+     *
+     * @param like that state, hashed and with the same context
+     */
+    public Tree converted(Tree state, BlobId from, Tree like, BlobId to) {
+        ForwardConversion conversion = conversion(from, to);
+        // Where the two are equal, there is nothing to convert.
+        return conversion == null
+                ? state
+                : new ConvertedChange(conversion, loss -> {}, loss -> {})
+                        .of(List.of(like, state), like)
+                        .get(1);
     }
 
     /** Merges schemas that have the same migrations. */

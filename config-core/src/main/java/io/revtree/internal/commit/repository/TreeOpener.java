@@ -235,7 +235,7 @@ public final class TreeOpener {
                                 settings.branch(),
                                 info,
                                 empty,
-                                empty,
+                                () -> empty,
                                 tree,
                                 null,
                                 schemaId,

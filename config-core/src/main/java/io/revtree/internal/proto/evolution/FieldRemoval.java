@@ -11,6 +11,7 @@ import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,6 +31,12 @@ public final class FieldRemoval {
         }
         MigrationLog log = newer.migrations().carried(newer.types, older.types);
         return without(older, log.declaredIn(older.types).values()).withMigrations(log);
+    }
+
+    /** Returns whether the migrations of a newer schema remove a child field of an older one. */
+    public static boolean removesChildren(TreeSchema older, TreeSchema newer) {
+        MigrationLog log = newer.migrations().carried(newer.types, older.types);
+        return !Collections.disjoint(log.declaredIn(older.types).values(), older.types.childFields());
     }
 
     /** Returns a schema without some of its fields. */

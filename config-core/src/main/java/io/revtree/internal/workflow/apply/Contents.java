@@ -14,8 +14,6 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.tree.walk.ConvertedChange;
-import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.workflow.records.RecordIds;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -93,14 +91,8 @@ final class Contents {
 
     Snapshot read(Content content) {
         CommitObject anchor = anchorOf(content);
-        Tree stored = Differences.applied(treeOf(anchor), content.getDifferencesList());
-        ForwardConversion conversion = repository.schemas().conversion(anchor.schema(), commit.schema());
-        if (conversion != null) {
-            // Where the base equals the tree of the commit, it has nothing to convert.
-            stored = new ConvertedChange(conversion, loss -> {}, loss -> {})
-                    .of(List.of(tree, stored), tree)
-                    .get(1);
-        }
+        Tree recorded = Differences.applied(treeOf(anchor), content.getDifferencesList());
+        Tree stored = repository.schemas().converted(recorded, anchor.schema(), tree, commit.schema());
         Tree carried = merger.carried(tree, stored);
         return new Snapshot(
                 carried,
