@@ -170,7 +170,8 @@ public final class MigrationCommit implements PreparedMigration {
         /** Returns the update for the newest head, or throws if that would lose values which were not dropped by name. */
         BranchUpdate update() {
             List<String> unasked = counts.keySet().stream()
-                    .filter(field -> counts.get(field) > 0 && !plan.dropped().contains(field))
+                    .filter(field -> counts.getOrDefault(field, 0L) > 0
+                            && !plan.dropped().contains(field))
                     .toList();
             if (!unasked.isEmpty()) {
                 throw new SchemaMismatchException("the new schema removes fields that have values: "
