@@ -63,6 +63,29 @@ class HistoryAcrossMigrationsTest extends MigratedTrees {
                 .doesNotContain("unknown");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDecisionAgainstADroppedMemberOfAOneofKeepsTheMemberThatItDisplaced(boolean catchesUp) {
+        String[] more = {
+            "Dev: oneof line string phone = 20", "Route: oneof via string gw = 3", "Route: oneof via string port = 4"
+        };
+        Schema wider = schema(more);
+        program(wider).put("/devs/c", dev(wider, "{id: c, serial: keep, routes: [{gw: keep}]}"));
+        ConfigBranch older = root.branch("older", "main");
+        older.put("/devs/c", dev(wider, "{id: c, note: n, phone: p, routes: [{port: p}]}"));
+        root.migrate(Migration.to(schema(more[1])));
+        root.branch("migrated", "main");
+        ConfigBranch into = catchesUp ? older : root;
+        ConfigBranch second = root.branch("second", into.name());
+        String from = catchesUp ? "migrated" : "older";
+
+        second.merge(from, conflict -> catchesUp ? MergeChoice.OURS : MergeChoice.THEIRS);
+        into.merge(from, conflict -> catchesUp ? MergeChoice.THEIRS : MergeChoice.OURS);
+
+        assertThat(text(into, "/devs/c")).isEqualTo("{id:c,note:n,routes:[{gw:keep}],serial:keep}");
+        assertThat(text(second, "/devs/c")).isEqualTo("{id:c,note:n,routes:[{}]}");
+    }
+
     @Test
     void clearingADroppedFieldIsNoConflict() {
         old.setField("/devs/b", "legacy", "");
@@ -114,11 +137,15 @@ class HistoryAcrossMigrationsTest extends MigratedTrees {
 
     @Test
     void aFieldThatTheOlderBranchHasAddedWithAFreedNumberRefusesTheMerge() {
-        closing(ConfigRoot.builder(store, schema("Dev: string team = 20"))
+        // Another message has had the same number since the merge base.
+        String inherited = "Route: string tag = 20";
+        program(schema(inherited)).upgradeSchema("tag");
+        old.merge("main");
+        closing(ConfigRoot.builder(store, schema(inherited, "Dev: string team = 20"))
                         .branch("old")
                         .load())
                 .upgradeSchema("team");
-        program(schema("Dev: string trial = 20")).upgradeSchema("trial");
+        program(schema(inherited, "Dev: string trial = 20")).upgradeSchema("trial");
         root.migrate(Migration.to(FIRST));
 
         assertThatThrownBy(() -> root.merge("old")).hasMessageContainingAll("t.Dev.team = 20", "removed trial");

@@ -75,9 +75,9 @@ class MigrationPropertiesTest {
             fields.add(new Field(0, 9, Kind.CONTAINER, 1));
             for (int owner = 0; owner < TYPES; owner++) {
                 for (int number = 2; number < 6; number++) {
-                    int kinds = owner == TYPES - 1 ? 2 : Kind.values().length;
+                    List<Kind> kinds = owner == TYPES - 1 ? List.of(Kind.TEXT, Kind.NUMBERS) : List.of(Kind.values());
                     int type = owner + 1 + random.nextInt(Math.max(1, TYPES - 1 - owner));
-                    fields.add(new Field(owner, number, Kind.values()[random.nextInt(kinds)], type));
+                    fields.add(new Field(owner, number, kinds.get(random.nextInt(kinds.size())), type));
                 }
             }
             Schema schema = schema();

@@ -97,6 +97,32 @@ class MigrationTest extends MigratedTrees {
     }
 
     @Test
+    void anAnyWhoseTypeBecomesKnownAfterwardsDoesNotBlockItsNode() {
+        Any later = Any.newBuilder()
+                .setTypeUrl("x/t.Later")
+                .setValue(ByteString.copyFrom(new byte[] {10, 2, 16, 1}))
+                .build();
+        Message device = dev(FIRST, "{id: d}");
+        root.add(
+                "/devs",
+                device.toBuilder()
+                        .setField(device.getDescriptorForType().findFieldByName("extra"), later)
+                        .build());
+        root.migrate(dropping("metric"));
+        var files = schema("-metric").files().toBuilder();
+        files.getFileBuilder(1)
+                .addMessageType(new ProtoFile("proto3")
+                        .message("Later", ".t.Route route = 1")
+                        .file()
+                        .getMessageType(0));
+        program(Schema.of(files.build(), "t.Root")).upgradeSchema("a further type");
+
+        root.setField("/devs/d", "note", "editable");
+
+        assertThat(text(root, "/devs/d")).contains("note:editable", "route:{");
+    }
+
+    @Test
     void itAddsAndRenamesInTheSameCommit() {
         root.migrate(Migration.to(schema("-legacy", "-note", "Dev: string banner = 2", "Dev: string team = 20"))
                 .drop("legacy"));

@@ -235,7 +235,8 @@ class MigrateTest {
 
         assertThat(revtree.run("plan", files).err()).contains("has no field legacy");
         Files.writeString(b, applied.replace("applied", "edited"));
-        assertThat(refusal("export", "--dir", files)).contains("edits that were not applied", "b.yaml");
+        assertThat(refusal("export", "--dir", files))
+                .contains("edits that were not applied", "b.yaml", "delete the fields that a migration");
         Files.writeString(b, applied.replaceAll("legacy: .*", "legacy: edited"));
         assertThat(refusal("export", "--dir", files)).contains("in fields that a migration has removed", "b.yaml");
 
@@ -325,6 +326,38 @@ class MigrateTest {
             done("land", "1");
 
             assertThat(done("get", "/devs/a").out()).doesNotContain("modem", "unknown");
+        }
+    }
+
+    @Test
+    void aWatchWithPartialRightsHearsOfTheVisibleNodesInARemovedField() throws IOException {
+        init();
+        done("add", "/modems", "id=hidden");
+        done("branch", "next");
+        done("migrate", "--schema", without("modem"), "--drop", "modems", "--drop", "modem", "--branch", "next");
+        Path access = revtree.file("access.yaml", "rules: [{who: ['token:anna'], read: ['/modems/m']}]");
+        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        revtree.with("REVTREE_STORE", "").with("REVTREE_TOKEN", tokens.add("anna", Role.READ));
+        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
+                ConfigRoot root = ConfigRoot.load(store);
+                RevtreeServer server = TestServers.builder(root)
+                        .port(0)
+                        .tokens(tokens)
+                        .access(AccessFile.open(access, root))
+                        .start();
+                RunningCommand watch = revtree.with(
+                                "REVTREE_SERVER", server.uri().toString())
+                        .start(
+                                "watch",
+                                "/modems/*",
+                                "--from",
+                                root.at("main~2").commit().id().toString())) {
+            watch.awaitPrinted("ADD");
+
+            root.merge("next");
+
+            watch.awaitPrinted("REMOVE");
+            assertThat(watch.printed()).doesNotContain("hidden");
         }
     }
 }

@@ -48,9 +48,7 @@ public final class OlderMessages {
     }
 
     private List<RemovedValues.Value> values(Message older, Descriptor type) {
-        List<RemovedValues.Value> values = new ArrayList<>();
         byte[] canonical = Canonical.encode(shapes.plain(older.getDescriptorForType()), older.toByteArray());
-        byte[] unused = removed.without(type, canonical, values);
-        return values;
+        return removed.in(type, canonical);
     }
 }

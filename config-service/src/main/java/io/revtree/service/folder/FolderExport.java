@@ -170,10 +170,11 @@ public final class FolderExport {
             if (old == null
                     || (isSameFolder && state.commit().id().equals(head.commit().id()) && unreadable.isEmpty())) {
                 unreadable.refuse(folder.folder(), listener, remedy);
-                refuseEdits(files);
+                refuseEdits(files, "");
             } else {
                 OlderFiles older = new OlderFiles(folder, old, head.schema(), () -> origins(old), states, listener);
-                refuseEdits(FolderFiles.of(folder, head.schema(), older, listener, remedy));
+                FolderFiles all = FolderFiles.of(folder, head.schema(), older, listener, remedy);
+                refuseEdits(all, older.hasRead() ? "delete the fields that a migration has removed, and " : "");
                 refuseEdits("in fields that a migration has removed, in ", older.edited(), "delete these fields there");
             }
         }
@@ -284,8 +285,12 @@ public final class FolderExport {
         return files;
     }
 
-    /** Refuses files whose plan has changes, conflicts or removals. Any other difference from the tree is drift, which an export is meant to take. */
-    private void refuseEdits(FolderFiles files) {
+    /**
+     * Refuses files whose plan has changes, conflicts or removals. Any other difference from the tree is drift, which an export is meant to take.
+     *
+     * @param first the beginning of the remedy
+     */
+    private void refuseEdits(FolderFiles files, String first) {
         FolderOutcome plan;
         try {
             plan = plan(files);
@@ -301,8 +306,8 @@ public final class FolderExport {
                 .map(path -> Objects.requireNonNullElse(files.fileOf(path), path))
                 .distinct()
                 .toList();
-        refuseEdits("in ", edited, "apply the files first");
-        refuseEdits("the deleted files of ", plan.report().removals(), "apply the files with --prune first");
+        refuseEdits("in ", edited, first + "apply the files first");
+        refuseEdits("the deleted files of ", plan.report().removals(), first + "apply the files with --prune first");
     }
 
     private void refuseEdits(String kind, List<String> places, String remedy) {

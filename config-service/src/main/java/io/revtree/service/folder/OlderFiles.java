@@ -31,6 +31,7 @@ final class OlderFiles {
     private final FolderListener listener;
     private final SortedSet<String> edited = new TreeSet<>();
     private @Nullable List<Version> versions;
+    private boolean hasRead;
 
     /**
      * @param schema the newest schema
@@ -59,6 +60,7 @@ final class OlderFiles {
                     ? version.parser.parse(version.layout.file(file.name()), new FolderFaults())
                     : null;
             if (node != null) {
+                hasRead = true;
                 if (version.messages.setsRemovedField(node, version.nodes.get(file.path()), type)) {
                     edited.add(folder.shown(file.name()));
                 }
@@ -66,6 +68,11 @@ final class OlderFiles {
             }
         }
         return null;
+    }
+
+    /** Returns whether any file has needed an older schema. */
+    synchronized boolean hasRead() {
+        return hasRead;
     }
 
     /** Returns the files that were read with another value in a removed field than the tree had. */

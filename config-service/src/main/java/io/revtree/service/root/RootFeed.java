@@ -11,6 +11,7 @@ import io.revtree.ConfigListener;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.LimitExceededException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.Region;
 import io.revtree.Registration;
@@ -159,11 +160,20 @@ final class RootFeed implements Feed {
                                         change.kind() == ChangeKind.UPDATE && filter.mayRead(state, change.path())))) {
             return all;
         }
-        if (all.stream().allMatch(change -> filter.extent(state, change.path()) == Region.Extent.NONE)) {
+        if (all.stream().allMatch(change -> isHidden(filter, state, change))) {
             return List.of();
         }
         CommitId before = from == null ? commit.parents().get(0) : from.id();
         return filter.diff(root.diff(before.toString(), commit.id().toString())).changes(pattern);
+    }
+
+    /** Returns whether a state shows that a change is hidden. It cannot tell that of a node in a field which a migration has removed. */
+    private static boolean isHidden(ReadFilter filter, ConfigSnapshot state, ConfigChange change) {
+        try {
+            return filter.extent(state, state.canonicalPath(change.path()).toString()) == Region.Extent.NONE;
+        } catch (NodeNotFoundException e) {
+            return false;
+        }
     }
 
     @Override
@@ -179,6 +189,9 @@ final class RootFeed implements Feed {
             return true;
         } catch (RequestException e) {
             return false;
+        } catch (NodeNotFoundException e) {
+            return true; // a migration has removed the watched field; the removals of its nodes are filtered like any
+            // change
         }
     }
 

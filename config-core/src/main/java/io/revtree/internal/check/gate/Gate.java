@@ -99,6 +99,7 @@ public final class Gate {
     private ChangeId changeId(Candidate commit, Tree compared) {
         TreeContext types = linked.apply(commit.schemaAfter());
         Tree after = commit.after().in(types, stored.get());
+        // The two trees of a migration are one, and may be large.
         Tree before = compared == commit.after() ? after : compared.in(types, stored.get());
         TreeSecrets sealed = secrets.of(commit.schemaAfter());
         return ChangeHash.of(

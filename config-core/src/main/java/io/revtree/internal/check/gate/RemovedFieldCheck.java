@@ -10,7 +10,7 @@ import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public final class RemovedFieldCheck {
      * Checks the change between two hashed trees of one context.
      *
      * @param schema the schema that the commit links
-     * @throws TypeMismatchException if a changed node has such a value
+     * @throws TypeMismatchException if a node has gained such a value
      */
     public static void refuseValues(TreeSchema schema, Tree before, Tree after) {
         new RemovedFieldCheck(schema.removedValues())
@@ -45,8 +45,11 @@ public final class RemovedFieldCheck {
         if (after == null || (before != null && after.isSameAs(before))) {
             return;
         }
-        List<RemovedValues.Value> values = new ArrayList<>(0);
-        byte[] unused = removed.without(type, after.own(), values);
+        List<RemovedValues.Value> values = removed.in(type, after.own());
+        if (!values.isEmpty() && before != null) {
+            // An Any whose type was unknown at the migration has kept its values. They must not block other edits.
+            values.removeAll(new HashSet<>(removed.in(type, before.own())));
+        }
         if (!values.isEmpty()) {
             throw refusal(place, values.get(0).field());
         }

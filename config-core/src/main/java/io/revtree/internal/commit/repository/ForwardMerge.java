@@ -71,13 +71,9 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                 .of(states, isOursOlder ? theirs.tree : ours.tree);
         Tree older = converted.get(bases.size());
 
-        // 2. Merge it, and add its edits of removed fields to the conflicts.
-        Merged merged = merger.of(
-                converted.subList(0, bases.size()),
-                isOursOlder ? older : ours.tree,
-                isOursOlder ? theirs.tree : older,
-                decide);
-        List<Conflict> left = new ArrayList<>(merged.conflicts());
+        // 2. Decide its edits of removed fields.
+        TreeSchema olderSchema = repository.schemas().read(isOursOlder ? ours.schema : theirs.schema);
+        List<Conflict> left = new ArrayList<>();
         for (Loss edit : edits.values()) {
             ConfigPath path = ConfigPath.parse(edit.place().toString());
             Conflict conflict = new Conflict(
@@ -87,10 +83,21 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                     node(isOursOlder ? older : ours.tree, path),
                     node(isOursOlder ? theirs.tree : older, path),
                     ConflictValues.of(value(bases.get(0), edit), value(ours, edit), value(theirs, edit)));
-            if (decide.apply(conflict) == MergeChoice.LEAVE) {
+            MergeChoice choice = decide.apply(conflict);
+            if (choice == MergeChoice.LEAVE) {
                 left.add(conflict);
+            } else if (choice == (isOursOlder ? MergeChoice.THEIRS : MergeChoice.OURS)) {
+                older = DisplacedMembers.restored(older, converted.get(0), olderSchema, edit);
             }
         }
+
+        // 3. Merge the rest.
+        Merged merged = merger.of(
+                converted.subList(0, bases.size()),
+                isOursOlder ? older : ours.tree,
+                isOursOlder ? theirs.tree : older,
+                decide);
+        left.addAll(merged.conflicts());
         return new Merged(merged.tree(), ThreeWayMerge.inPathOrder(left, merged.tree()));
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.internal.proto.evolution;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.revtree.SchemaMismatchException;
@@ -13,7 +14,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The part of a migration that concerns the schema: the removal of fields, and then an ordinary upgrade.
@@ -74,16 +78,27 @@ public record SchemaMigration(TreeSchema result, List<RemovedField> removed, Lis
                             + names(log.beyond(older.migrations()))
                             + "; create a new branch from one side, and cherry-pick the other commits into it");
         }
-        List<Integer> inherited = log.carried(newer.types, base.types).declaredIn(base.types).keySet().stream()
-                .map(RemovedField::number)
-                .toList();
-        log.carried(newer.types, older.types).declaredIn(older.types).forEach((removed, field) -> {
-            if (!field.getName().equals(removed.name()) && !inherited.contains(removed.number())) {
-                throw new SchemaMismatchException(
-                        "one side has added %s = %s, and the other has removed %s with the same number; cherry-pick the other commits of that side instead"
-                                .formatted(field.getFullName(), field.getNumber(), removed.name()));
+        Map<String, Set<Descriptor>> inBase = newer.types.successorsIn(base.types);
+        Map<String, Set<Descriptor>> inOlder = newer.types.successorsIn(older.types);
+        for (RemovedField removed : log.freed()) {
+            if (declarations(removed, inBase).findAny().isEmpty()) {
+                declarations(removed, inOlder)
+                        .filter(field -> !field.getName().equals(removed.name()))
+                        .forEach(field -> {
+                            throw new SchemaMismatchException(
+                                    "one side has added " + field.getFullName() + " = " + field.getNumber()
+                                            + ", and the other has removed " + removed.name()
+                                            + " with the same number; cherry-pick the other commits of that side instead");
+                        });
             }
-        });
+        }
+    }
+
+    /** Returns the fields with a freed number in the other versions of its message. */
+    private static Stream<FieldDescriptor> declarations(RemovedField removed, Map<String, Set<Descriptor>> versions) {
+        return versions.getOrDefault(removed.message(), Set.of()).stream()
+                .map(type -> type.findFieldByNumber(removed.number()))
+                .filter(Objects::nonNull);
     }
 
     private static String names(List<RemovedField> fields) {

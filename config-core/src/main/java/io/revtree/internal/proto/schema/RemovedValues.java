@@ -68,6 +68,13 @@ public final class RemovedValues {
                 : null;
     }
 
+    /** Returns a new list of such values in a message. */
+    public List<Value> in(Descriptor type, byte[] message) {
+        List<Value> found = new ArrayList<>(0);
+        byte[] unused = without(type, message, found);
+        return found;
+    }
+
     /** Returns a message without such values, and adds them to a list. It returns the given array if there are none. */
     public byte[] without(Descriptor type, byte[] message, List<Value> found) {
         byte[] rest = affects(type) ? new Pass(message, found).message(type, 0, message.length, "", 0) : null;
