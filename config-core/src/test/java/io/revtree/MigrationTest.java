@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -240,7 +241,7 @@ class MigrationTest extends MigratedTrees {
         ConfigPreview preview =
                 root.prepareMigration(dropping("legacy"), nodes -> {}).preview();
         root.setField("/devs/c", "legacy", "z");
-        ConfigBranch expecting = root.with(CommitOptions.standard().expect(preview.changeId()));
+        ConfigBranch expecting = root.with(CommitOptions.standard().expect(Objects.requireNonNull(preview.changeId())));
 
         assertThat(preview.changes()).isEmpty();
         assertThatThrownBy(() -> expecting.migrate(dropping("legacy", "unused")))
