@@ -44,7 +44,7 @@ class ConfirmingTest {
 
     /** The commands with a dry run that make no commit on a branch, create the tree, or change its schema. */
     private static final Set<String> WITHOUT_DEADLINE =
-            Set.of("init", "schema", "rekey", "prune", "gc", "verify", "upgrade");
+            Set.of("init", "schema", "migrate", "rekey", "prune", "gc", "verify", "upgrade");
 
     @TempDir
     private Path folder;
