@@ -372,8 +372,13 @@ public class ConfigBranch extends TreeEditor {
      * @return the upgrade, which has not run yet
      */
     public PreparedCommit prepareUpgradeSchema(String message) {
+        return prepareUpgrade(repository.schemas().program(), message);
+    }
+
+    /** Prepares an upgrade to any newer schema, as a server needs it. */
+    final PreparedCommit prepareUpgrade(TreeSchema newer, String message) {
         checkOpen();
-        return writer.schemaUpgrade(message, () -> parts.schemaChanged(name()));
+        return writer.schemaUpgrade(newer, message, () -> parts.schemaChanged(name()));
     }
 
     /**

@@ -23,6 +23,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public PreparedCommit prepareUpgrade(ConfigBranch branch, Schema newer, String message) {
+        return branch.prepareUpgrade(newer.tree(), message);
+    }
+
+    @Override
     public Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type) {
         return root.parts().ledgers().register(name, pattern, branch, type);
     }

@@ -2,10 +2,12 @@ package io.revtree.internal.bridge;
 
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.PreparedCommit;
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
 import io.revtree.internal.commit.repository.PatternBinding;
@@ -84,6 +86,9 @@ public interface Bridge {
     static @Nullable String removedFieldIn(Schema schema, String pattern) {
         return Objects.toString(PatternBinding.removedFieldIn(CORE.compiled(schema), PathPattern.parse(pattern)), null);
     }
+
+    /** Prepares an {@linkplain ConfigBranch#upgradeSchema upgrade} to another schema than that of the root. */
+    PreparedCommit prepareUpgrade(ConfigBranch branch, Schema newer, String message);
 
     /** Registers a reconciler, and returns its records. */
     Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type);

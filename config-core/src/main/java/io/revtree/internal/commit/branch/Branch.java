@@ -304,8 +304,8 @@ public final class Branch {
     }
 
     /** Encrypts as {@link #sealAhead} does, for an upgrade of the schema that marks fields or changes the key. */
-    public void sealUpgradeAhead(CommitInfo info) {
-        ahead(head -> drafter.nextTree(head, info, new BranchUpdate.Upgrade(head.tree())));
+    public void sealUpgradeAhead(CommitInfo info, CommitAttempt upgrade) {
+        ahead(head -> drafter.nextTree(head, info, upgrade.onto(head)));
     }
 
     private void ahead(Function<BranchHead, @Nullable Object> work) {

@@ -2,6 +2,7 @@ package io.revtree.internal.commit.branch;
 
 import io.revtree.internal.check.gate.Findings;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.Objects;
@@ -50,8 +51,8 @@ public sealed interface BranchUpdate {
         if (this instanceof Migrate migrate) {
             return new Migrate(other, migrate.converted, migrate.schema);
         }
-        if (this instanceof Upgrade) {
-            return new Upgrade(other);
+        if (this instanceof Upgrade upgrade) {
+            return new Upgrade(other, upgrade.newer);
         }
         return this instanceof FastForward forward ? new Merge(other, forward.to, null, false) : new Change(other);
     }
@@ -72,12 +73,12 @@ public sealed interface BranchUpdate {
     record Restart(Tree tree) implements BranchUpdate {}
 
     /**
-     * New commit that replaces the schema of the branch by that of the program. None is made if schema and tree equal
+     * New commit that replaces the schema of the branch by a newer one. None is made if schema and tree equal
      * those of the head.
      *
      * @param tree the tree of the commit
      */
-    record Upgrade(Tree tree) implements BranchUpdate {}
+    record Upgrade(Tree tree, TreeSchema newer) implements BranchUpdate {}
 
     /**
      * New commit that gives the branch a schema without some fields. None is made if schema and tree equal those of the head.

@@ -115,8 +115,7 @@ final class Drafter {
      */
     BranchUpdate judged(BranchHead base, Guard guard, BranchUpdate update) {
         BlobId own = base.commit().schema();
-        BlobId brought =
-                update instanceof BranchUpdate.Upgrade ? repository.schemas().upgraded(own) : update.schemaOr(own);
+        BlobId brought = brought(update, own);
         // Any commit of a program stores the additions of its schema, which the author has not asked for.
         boolean changesSchema =
                 !brought.equals(own) && !brought.equals(repository.schemas().next(own));
@@ -146,6 +145,13 @@ final class Drafter {
         guard.judge().judge(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
         return new BranchUpdate.Merge(
                 after, merged, update instanceof BranchUpdate.Merge merge ? merge.schema() : null, true);
+    }
+
+    /** Returns the schema that an update brings to a head with another one. */
+    private BlobId brought(BranchUpdate update, BlobId head) {
+        return update instanceof BranchUpdate.Upgrade upgrade
+                ? repository.schemas().upgraded(head, upgrade.newer())
+                : update.schemaOr(head);
     }
 
     private boolean removesChildren(BlobId before, BlobId after) {
@@ -248,9 +254,7 @@ final class Drafter {
         } else if (update instanceof BranchUpdate.DeadlineEnd) {
             schema = repository.schemas().next(parent.schema());
         } else {
-            BlobId upgraded = update instanceof BranchUpdate.Upgrade
-                    ? repository.schemas().upgraded(parent.schema())
-                    : update.schemaOr(parent.schema());
+            BlobId upgraded = brought(update, parent.schema());
             if (tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
                 return new NextState(base.tree(), upgraded, false, List.of());
             }

@@ -130,7 +130,7 @@ public final class Schemas {
     }
 
     /** Returns the schema with which the tree was opened. */
-    TreeSchema program() {
+    public TreeSchema program() {
         return program;
     }
 
@@ -206,18 +206,18 @@ public final class Schemas {
     }
 
     /**
-     * Returns the schema that a commit links if it replaces the schema {@code head} by the program's, which may differ
+     * Returns the schema that a commit links if it replaces the schema {@code head} by a newer one, which may differ
      * in names alone.
      *
-     * @throws SchemaMismatchException if the program's schema contradicts that one or lacks something that it has
+     * @throws SchemaMismatchException if the newer schema contradicts that one or lacks something that it has
      */
-    public BlobId upgraded(BlobId head) {
-        if (head.equals(stored.id())) {
+    public BlobId upgraded(BlobId head, TreeSchema newer) {
+        if (newer == program && head.equals(stored.id())) {
             return head;
         }
         TreeSchema theirs = read(head);
-        SchemaEvolution.checkReplaces(program, theirs);
-        return idOf(CombinedSchemas.upgraded(theirs, program), program, stored.id());
+        SchemaEvolution.checkReplaces(newer, theirs);
+        return idOf(CombinedSchemas.upgraded(theirs, newer), program, stored.id());
     }
 
     /**

@@ -18,6 +18,7 @@ import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.RestoreEdit;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -87,17 +88,17 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
     }
 
     /**
-     * Prepares to replace the stored schema by that of the program.
+     * Prepares to replace the stored schema by a newer one.
      *
      * @param landed runs after the commit
      */
-    public PreparedCommit schemaUpgrade(String message, Runnable landed) {
+    public PreparedCommit schemaUpgrade(TreeSchema newer, String message, Runnable landed) {
         Supplier<CommitInfo> choosingKey = () -> {
             CommitInfo info = infos.apply(message).in(CommitObject.upgradeTransaction());
             info.sealing().chooseKey();
             return info;
         };
-        CommitAttempt upgrade = head -> new BranchUpdate.Upgrade(head.tree());
+        CommitAttempt upgrade = head -> new BranchUpdate.Upgrade(head.tree(), newer);
         return new PreparedCommit() {
             @Override
             public ConfigPreview preview() {
@@ -110,7 +111,7 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
             public CommitOutcome submit() {
                 checkMayCommit();
                 CommitInfo info = choosingKey.get();
-                branch.sealUpgradeAhead(info);
+                branch.sealUpgradeAhead(info, upgrade);
                 CommitOutcome outcome =
                         HookedAttempt.commit(branch, info, upgrade, null).outcome();
                 landed.run();
