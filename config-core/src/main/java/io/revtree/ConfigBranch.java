@@ -168,6 +168,12 @@ public class ConfigBranch extends TreeEditor {
             throw new RevisionNotFoundException("branch '" + name() + "' does not descend from " + revision
                     + "; begin at a commit in its log, or merge the revision first");
         }
+        if (repository
+                .conversions()
+                .rewrites(base.schema(), knownHead().commit().schema())) {
+            throw new SchemaMismatchException("a migration has converted values since " + revision
+                    + "; read the newest state, and repeat the edit there");
+        }
         return new ConfigTransaction(
                 repository,
                 branch,
@@ -382,16 +388,17 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Gives this branch a schema without some fields, and removes their values, in one commit. The numbers of the fields can never be
-     * used again. A program with the older schema goes on until it sets one of them; programs of release 0.3 stop.
+     * Gives this branch another schema, and converts or removes its values, in one commit. If fields are only removed, a program with the older
+     * schema goes on until it sets one of them. Any other migration needs a root without a schema of its own, and stops the programs that have
+     * one. Programs of release 0.3 always stop.
      *
-     * @param migration the new schema, and the fields whose values may be lost
+     * @param migration the new schema, and the instructions for its fields
      * @return the new commit, or the head if the schema is stored already
-     * @throws SchemaMismatchException if a removed field has values and is not dropped, if the new schema changes a type, a key or a
+     * @throws SchemaMismatchException if a removed field has values and is not dropped, if the new schema changes a key or a
      *     secret, or if the tree has format version 1
      * @throws DeadlineException if a commit of this branch is not confirmed
      * @throws ReconcilerException if a reconciler would get other input and is not paused, or would lose its targets
-     * @throws RuleViolationException if the result breaks a rule
+     * @throws RuleViolationException if values do not fit their new types, or the result breaks a rule
      */
     public Commit migrate(Migration migration) {
         return prepareMigration(migration, nodes -> {}).submit().commit();
@@ -400,14 +407,14 @@ public class ConfigBranch extends TreeEditor {
     /**
      * Prepares a {@linkplain #migrate migration} for a preview or a commit.
      *
-     * @param migration the new schema, and the fields whose values may be lost
+     * @param migration the new schema, and the instructions for its fields
      * @param progress receives the number of nodes that were read so far
      * @return the migration, which has not read anything yet
      */
     public PreparedMigration prepareMigration(Migration migration, LongConsumer progress) {
         checkOpen();
-        return new MigrationCommit(
-                writer, migration.schema().tree(), migration.drops(), progress, () -> parts.schemaChanged(name()));
+        return new PreparedMigration(new MigrationCommit(
+                writer, migration.schema().tree(), migration.request(), progress, () -> parts.schemaChanged(name())));
     }
 
     /**

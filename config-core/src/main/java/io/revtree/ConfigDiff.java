@@ -1,7 +1,10 @@
 package io.revtree;
 
 import io.revtree.internal.check.gate.SchemaPair;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.ComparedTrees;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.history.watch.WatchedPatterns;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ChangeLines;
@@ -10,7 +13,6 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.ChangeSearch;
 import io.revtree.internal.tree.diff.DiffScope;
 import io.revtree.internal.tree.diff.TreeDiff;
-import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -21,19 +23,28 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The differences between two states of a tree. They are computed when a method is called, at a cost that follows the
- * differences and not the size of the tree. Thread-safe.
+ * differences and not the size of the tree. A state from before a {@link Migration} is converted first, so the migration itself changes no
+ * node; a conversion of values reads all nodes that can have them. Thread-safe.
  */
 public final class ConfigDiff {
 
     private static final int CHANGES_SHOWN_MAX = 100;
 
-    private final Tree from;
-    private final Tree to;
+    /** Returns the two states, which are valid at a path and below it. A state from before a migration is converted only there. */
+    private final Function<ConfigPath, ComparedTrees> trees;
+
+    /** Returns the two states as they are stored. */
+    private final Supplier<ComparedTrees> stored;
+
+    /** A tree with the types of the changes. */
+    private final Tree types;
 
     /** The full names of the secret fields in the newer state. Only {@link #toString} asks. */
     private final Supplier<Set<String>> secretFields;
@@ -51,12 +62,48 @@ public final class ConfigDiff {
         }
     }
 
-    ConfigDiff(Tree from, Tree to, Supplier<Set<String>> secretFields, Supplier<SchemaPair> schemas) {
-        this.schemas = schemas;
+    private ConfigDiff(
+            Function<ConfigPath, ComparedTrees> trees,
+            Supplier<ComparedTrees> stored,
+            Tree types,
+            Supplier<Set<String>> secretFields,
+            Supplier<SchemaPair> schemas) {
+        this.trees = trees;
+        this.stored = stored;
+        this.types = types;
         this.secretFields = secretFields;
-        TreeContext common = TreeDiff.commonContext(from, to);
-        this.from = from.in(common);
-        this.to = to.in(common);
+        this.schemas = schemas;
+    }
+
+    /** Compares two states as they are. */
+    static ConfigDiff of(Tree from, Tree to, Supplier<Set<String>> secretFields, Supplier<SchemaPair> schemas) {
+        ComparedTrees both = ComparedTrees.of(from, to);
+        return new ConfigDiff(path -> both, () -> both, both.to(), secretFields, schemas);
+    }
+
+    /** Compares two commits. One from before a migration is converted. */
+    static ConfigDiff of(Repository repository, CommitObject from, CommitObject to) {
+        Tree before = repository.tree(from);
+        Tree after = repository.tree(to);
+        Schemas all = repository.schemas();
+        Supplier<Set<String>> secretFields = () -> all.read(to.schema()).secretFields();
+        Supplier<SchemaPair> schemas = () -> all.pair(from.schema(), to.schema());
+        Function<ConfigPath, ComparedTrees> converted = ComparedTrees.acrossMigrations(repository, from, to);
+        if (converted == null) {
+            return of(before, after, secretFields, schemas);
+        }
+        Tree newer = ComparedTrees.isBackwards(repository, from, to) ? before : after;
+        return new ConfigDiff(converted, () -> ComparedTrees.of(before, after), newer, secretFields, schemas);
+    }
+
+    /** Returns the differences between the states as they are stored, or throws if a migration has converted values between them. */
+    ConfigDiff unconverted() {
+        ComparedTrees both = stored.get();
+        return of(both.from(), both.to(), secretFields, schemas);
+    }
+
+    private ComparedTrees whole() {
+        return trees.apply(ConfigPath.ROOT);
     }
 
     /**
@@ -67,8 +114,13 @@ public final class ConfigDiff {
      * @return the limited differences
      */
     public ConfigDiff within(Region visible) {
+        UnaryOperator<Tree> limited = tree -> Projection.of(tree, visible.set());
         return new ConfigDiff(
-                Projection.of(from, visible.set()), Projection.of(to, visible.set()), secretFields, schemas);
+                path -> trees.apply(path).each(limited),
+                () -> stored.get().each(limited),
+                types,
+                secretFields,
+                schemas);
     }
 
     /**
@@ -87,7 +139,8 @@ public final class ConfigDiff {
      * @return the new path by the old path, without the nodes below them; empty if there are more than 50,000 changes
      */
     public Map<String, String> moves() {
-        return schemas.get().moves(from, to, count());
+        ComparedTrees both = whole();
+        return schemas.get().moves(both.from(), both.to(), count());
     }
 
     /**
@@ -98,7 +151,8 @@ public final class ConfigDiff {
      * @return the path of a node, or of a container without keys; null if there is none
      */
     public @Nullable String firstChange(Region in, Region notIn) {
-        ConfigPath found = ChangeSearch.first(from, to, in.set(), notIn.set(), Set.of());
+        ComparedTrees both = whole();
+        ConfigPath found = ChangeSearch.first(both.from(), both.to(), in.set(), notIn.set(), Set.of());
         return found == null ? null : found.toString();
     }
 
@@ -112,7 +166,7 @@ public final class ConfigDiff {
      * @throws InvalidPathException if the path is malformed, or no child can have the key
      */
     public ConfigPath canonicalPath(String path) {
-        return to.spelled(ConfigPath.parse(path));
+        return types.spelled(ConfigPath.parse(path));
     }
 
     /**
@@ -121,7 +175,11 @@ public final class ConfigDiff {
      * @return whether nothing differs
      */
     public boolean isEmpty() {
-        return from.root().isHashed() ? from.id().equals(to.id()) : !ChangeSearch.differs(from, to, ConfigPath.ROOT);
+        ComparedTrees both = whole();
+        Tree from = both.from();
+        return from.root().isHashed()
+                ? from.id().equals(both.to().id())
+                : !ChangeSearch.differs(from, both.to(), ConfigPath.ROOT);
     }
 
     /**
@@ -131,7 +189,8 @@ public final class ConfigDiff {
      * @return the changes, each with the node's own fields before and after
      */
     public List<ConfigChange> changes() {
-        return TreeDiff.changes(from, to);
+        ComparedTrees both = whole();
+        return TreeDiff.changes(both.from(), both.to());
     }
 
     /**
@@ -141,7 +200,8 @@ public final class ConfigDiff {
      * @param action called for each change; its exceptions are passed on
      */
     public void forEach(Consumer<ConfigChange> action) {
-        TreeDiff.between(from, to, change -> action.accept(change.toConfigChange()));
+        ComparedTrees both = whole();
+        TreeDiff.between(both.from(), both.to(), change -> action.accept(change.toConfigChange()));
     }
 
     /**
@@ -151,7 +211,8 @@ public final class ConfigDiff {
      */
     public int count() {
         AtomicInteger count = new AtomicInteger();
-        TreeDiff.between(from, to, change -> count.incrementAndGet());
+        ComparedTrees both = whole();
+        TreeDiff.between(both.from(), both.to(), change -> count.incrementAndGet());
         return count.get();
     }
 
@@ -174,7 +235,9 @@ public final class ConfigDiff {
      * @throws NodeNotFoundException if the schema has no such place
      */
     public List<ConfigChange> changesWithin(String path, int max) {
-        return TreeDiff.changesWithin(from, to, canonicalPath(path), max);
+        ConfigPath place = canonicalPath(path);
+        ComparedTrees both = trees.apply(place);
+        return TreeDiff.changesWithin(both.from(), both.to(), place, max);
     }
 
     /**
@@ -185,17 +248,20 @@ public final class ConfigDiff {
      * @throws NodeNotFoundException if the schema has no such place
      */
     public void forEachWithin(String path, Consumer<ConfigChange> action) {
+        ConfigPath place = canonicalPath(path);
+        ComparedTrees both = trees.apply(place);
         TreeDiff.between(
-                from,
-                to,
-                DiffScope.within(canonicalPath(path).segments(), change -> action.accept(change.toConfigChange())));
+                both.from(),
+                both.to(),
+                DiffScope.within(place.segments(), change -> action.accept(change.toConfigChange())));
     }
 
     /** Passes the first changes to an action. Returns whether there are more. */
     private boolean passFirst(ConfigPath place, int max, Consumer<ConfigChange> action) {
         int[] passed = {0};
+        ComparedTrees both = trees.apply(place);
         try {
-            TreeDiff.between(from, to, DiffScope.within(place.segments(), change -> {
+            TreeDiff.between(both.from(), both.to(), DiffScope.within(place.segments(), change -> {
                 if (passed[0]++ == max) {
                     throw new EnoughException();
                 }
@@ -216,7 +282,8 @@ public final class ConfigDiff {
      * @throws InvalidPathException if the pattern is malformed
      */
     public List<ConfigChange> changes(String pattern) {
-        return WatchedPatterns.changes(PathPattern.parse(pattern), from, to);
+        ComparedTrees both = whole();
+        return WatchedPatterns.changes(PathPattern.parse(pattern), both.from(), both.to());
     }
 
     /**
@@ -225,9 +292,11 @@ public final class ConfigDiff {
      * cannot express stands in the patch by its type and bytes, as in the output of {@code revtree export}.
      *
      * @return the patch that turns the JSON of the old state into that of the new one
+     * @throws SchemaMismatchException if a migration has converted values between the two
      */
     public String toJsonPatch() {
-        return new JsonPatch(from.hash(), to.hash()).toString();
+        ComparedTrees both = stored.get();
+        return new JsonPatch(both.from().hash(), both.to().hash()).toString();
     }
 
     /**
@@ -239,12 +308,12 @@ public final class ConfigDiff {
     public String toString() {
         StringJoiner lines = new StringJoiner("\n");
         try {
-            NodeType root = to.context().rootType();
+            NodeType root = types.context().rootType();
             Set<String> secrets = secretFields.get();
-            ValueTypes types = new ValueTypes(root, list -> null, secrets);
+            ValueTypes values = new ValueTypes(root, list -> null, secrets);
             ChangeLines printer = new ChangeLines(
                     root.codec().withSecrets(type -> secrets),
-                    change -> LeafDiff.of(types, change),
+                    change -> LeafDiff.of(values, change),
                     ChangeLines.Highlighter.NONE,
                     lines::add);
             if (passFirst(ConfigPath.ROOT, CHANGES_SHOWN_MAX, printer::print)) {

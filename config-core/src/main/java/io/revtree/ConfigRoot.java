@@ -18,7 +18,6 @@ import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.internal.history.watch.BranchWatchers;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import io.revtree.internal.upkeep.gc.Housekeeping;
 import io.revtree.internal.upkeep.verify.Verifier;
@@ -365,14 +364,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      */
     public ConfigDiff diff(String from, String to) {
         Repository repository = repository();
-        CommitObject first = repository.find(from);
-        Tree before = repository.tree(first);
-        CommitObject last = repository.find(to);
-        return new ConfigDiff(
-                before,
-                repository.tree(last),
-                () -> repository.schemas().read(last.schema()).secretFields(),
-                () -> repository.schemas().pair(first.schema(), last.schema()));
+        return ConfigDiff.of(repository, repository.find(from), repository.find(to));
     }
 
     /**
@@ -387,7 +379,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         Repository repository = repository();
         repository.checkOpen();
         return outcome.receipt() instanceof ConfigDiff.Sides sides
-                ? new ConfigDiff(
+                ? ConfigDiff.of(
                         sides.from(),
                         sides.to(),
                         () -> repository.schemas().read(sides.schema()).secretFields(),

@@ -15,6 +15,7 @@ import io.revtree.internal.commit.branch.CommitAttempt;
 import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.RestoreEdit;
 import io.revtree.internal.commit.write.TransactionConditions;
@@ -30,7 +31,9 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
+import io.revtree.internal.tree.walk.UnfitValues;
 import io.revtree.status.Deadline;
+import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -292,15 +295,20 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
         return repository.reading(from, () -> {
-            Tree then = Projection.of(repository.tree(from).in(edited().context()), visible());
+            Conversions conversions = repository.conversions();
+            BlobId schema = base().commit().schema();
+            conversions.checkSource(from, base().commit());
+            Tree source = repository.tree(from);
+            Tree then = Projection.of(
+                    conversions.typed(source, from.schema(), edited().context(), schema, source), visible());
             Node stored = then.find(at);
             if (stored == null) {
                 return then.read(at, 0);
             }
-            ForwardConversion conversion = repository
-                    .schemas()
-                    .conversion(from.schema(), base().commit().schema());
-            Node old = conversion == null ? stored : conversion.ownFields(then, at, stored);
+            ForwardConversion conversion = conversions.between(from.schema(), schema);
+            UnfitValues unfit = new UnfitValues();
+            Node old = conversion == null ? stored : conversion.ownFields(then, at, stored, unfit);
+            unfit.refuseAny(UnfitValues.OF_HISTORY);
             if (!(worktree.filter() instanceof EditSealer sealer)) {
                 return old.message();
             }
@@ -409,6 +417,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
         repository.checkOpen();
         BranchHead head = branch.refresh();
+        checkSameEra(began, head);
         Tree edited = edited().hash();
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
@@ -460,6 +469,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             throw new RevisionNotFoundException(revision + " is not a commit of branch '" + branch.name()
                     + "' after the one that this transaction began with");
         }
+        checkSameEra(began, branch.head());
         Tree next = repository.ancestor(commit, branch.head().tree());
         Tree edited = edited().hash();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
@@ -594,12 +604,23 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return new CommitOutcome(CommitOutcome.Kind.UNCHANGED, head, head.id());
     }
 
+    /** Refuses a head whose values a migration has converted since the transaction began. Its edits have the older types. */
+    private void checkSameEra(Base began, BranchHead head) {
+        if (repository
+                .conversions()
+                .rewrites(began.commit().schema(), head.commit().schema())) {
+            throw new SchemaMismatchException("a migration has converted the values of branch '" + branch.name()
+                    + "' since this transaction began, and nothing was committed; repeat it with the new schema");
+        }
+    }
+
     private SecretMerge merger(BranchHead head) {
         return repository.merger(
                 head.commit().schema(), sealing.keys(), branch.head().commit());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {
+        checkSameEra(began, head);
         List<Conflict> changedConditions = changedConditions(head.tree(), head.commit(), began, made);
         ThreeWayMerge.Merged merged = merger(head).of(began.tree(), head.tree(), made);
         if (changedConditions.isEmpty()) {

@@ -3,6 +3,7 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.SessionRefs;
+import io.revtree.internal.proto.evolution.MigrationRequest;
 import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.workflow.ledger.Ledger;
@@ -17,14 +18,25 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public Schema stored(TreeSchema schema) {
+        return Schema.ofStored(schema);
+    }
+
+    @Override
     public Schema migrated(Schema stored, Schema newer, List<String> drops) {
         return Schema.ofStored(
-                SchemaMigration.of(stored.tree(), newer.tree(), drops).result());
+                SchemaMigration.of(stored.tree(), newer.tree(), new MigrationRequest(drops, List.of(), List.of()))
+                        .result());
     }
 
     @Override
     public PreparedCommit prepareUpgrade(ConfigBranch branch, Schema newer, String message) {
         return branch.prepareUpgrade(newer.tree(), message);
+    }
+
+    @Override
+    public ConfigDiff unconverted(ConfigDiff diff) {
+        return diff.unconverted();
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class ProposedCommit {
      * @return the differences; without nodes for a commit that only changes the schema, or a merge that brings nothing new
      */
     public ConfigDiff diff() {
-        return new ConfigDiff(candidate.before(), candidate.after(), candidate::secretFields, () -> schemas);
+        return ConfigDiff.of(candidate.before(), candidate.after(), candidate::secretFields, () -> schemas);
     }
 
     /**

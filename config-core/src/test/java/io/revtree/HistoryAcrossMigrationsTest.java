@@ -65,7 +65,7 @@ class HistoryAcrossMigrationsTest extends MigratedTrees {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDecisionAgainstADroppedMemberOfAOneofKeepsTheMemberThatItDisplaced(boolean catchesUp) {
+    void aDecisionAgainstADroppedMemberOfAOneofIsRefusedSinceItWouldLeaveTheOneofEmpty(boolean catchesUp) {
         String[] more = {
             "Dev: oneof line string phone = 20", "Route: oneof via string gw = 3", "Route: oneof via string port = 4"
         };
@@ -80,9 +80,10 @@ class HistoryAcrossMigrationsTest extends MigratedTrees {
         String from = catchesUp ? "migrated" : "older";
 
         second.merge(from, conflict -> catchesUp ? MergeChoice.OURS : MergeChoice.THEIRS);
-        into.merge(from, conflict -> catchesUp ? MergeChoice.THEIRS : MergeChoice.OURS);
 
-        assertThat(text(into, "/devs/c")).isEqualTo("{id:c,note:n,routes:[{gw:keep}],serial:keep}");
+        assertThatThrownBy(() -> into.merge(from, conflict -> catchesUp ? MergeChoice.THEIRS : MergeChoice.OURS))
+                .isInstanceOf(SchemaMismatchException.class)
+                .hasMessageContainingAll("/devs/c", "oneof");
         assertThat(text(second, "/devs/c")).isEqualTo("{id:c,note:n,routes:[{}]}");
     }
 

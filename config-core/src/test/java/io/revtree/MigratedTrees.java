@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import com.google.protobuf.AnyProto;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
@@ -69,8 +71,8 @@ abstract class MigratedTrees {
                 fields.add(change);
             }
         }
-        ProtoFile file = new ProtoFile("proto3");
-        for (String type : List.of("Root", "Dev", "Route")) {
+        ProtoFile file = new ProtoFile("proto3").enumeration("Mode", "MODE_UNSET", "MODE_X", "y");
+        for (String type : List.of("Root", "Dev", "Route", "Bgp")) {
             file.message(
                     type,
                     fields.stream()
@@ -89,6 +91,22 @@ abstract class MigratedTrees {
                 .forEach(child ->
                         schema.child("t." + child[0], Stream.of(child).skip(1).toArray(String[]::new)));
         return schema;
+    }
+
+    /** Returns a schema in the package {@code u}. Its children are annotations by then. */
+    static Schema repackaged(Schema schema) {
+        FileDescriptorSet.Builder files = schema.files().toBuilder();
+        FileDescriptorProto.Builder file =
+                files.getFileBuilder(files.getFileCount() - 1).setPackage("u");
+        file.getMessageTypeBuilderList().forEach(MigratedTrees::repackage);
+        return Schema.of(files.build(), "u.Root");
+    }
+
+    private static void repackage(DescriptorProto.Builder message) {
+        message.getFieldBuilderList().stream()
+                .filter(field -> field.hasTypeName())
+                .forEach(field -> field.setTypeName(field.getTypeName().replaceFirst("^\\.t\\.", ".u.")));
+        message.getNestedTypeBuilderList().forEach(MigratedTrees::repackage);
     }
 
     /** Returns the migration that drops some fields. */

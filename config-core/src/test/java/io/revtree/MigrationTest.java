@@ -30,7 +30,7 @@ class MigrationTest extends MigratedTrees {
         Commit made = root.migrate(Migration.to(schema("-unused")));
 
         assertThat(made.revision()).isEqualTo(before.revision());
-        assertThat(made.message()).isEqualTo("migrate: remove t.Dev.unused");
+        assertThat(made.message()).isEqualTo("migrate: remove t.Dev.unused\n\nt.Dev.unused: 0 dropped");
         assertThat(root.diff("main~1", "main").schemaChanges())
                 .extracting(SchemaChange::text)
                 .containsExactly("- field t.Dev.unused = 4: string");
@@ -92,7 +92,7 @@ class MigrationTest extends MigratedTrees {
 
         root.migrate(dropping("metric"));
 
-        assertThat(root.diff("main~1", "main").changes("/devs/*"))
+        assertThat(root.diff("main~1", "main").unconverted().changes("/devs/*"))
                 .extracting(ConfigChange::path)
                 .containsExactly("/devs/a");
     }
@@ -193,13 +193,7 @@ class MigrationTest extends MigratedTrees {
     }
 
     @Test
-    void whatIsNotARemovalIsRefusedWithARemedy() {
-        assertRefused(
-                Migration.to(schema("-legacy", "Dev: int32 legacy = 3")), "int32 in the new schema", "add a new field");
-        assertRefused(
-                Migration.to(schema("-legacy", "Dev: string legacy = 20")),
-                "is 3 in the tree and 20",
-                "keep the numbers");
+    void aDropThatDoesNotFitTheSchemasIsRefusedWithARemedy() {
         assertRefused(
                 Migration.to(schema("-legacy", "Dev: string other = 3")).drop("legacy"),
                 "its number, 3",

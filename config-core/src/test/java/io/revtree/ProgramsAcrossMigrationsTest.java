@@ -34,7 +34,7 @@ class ProgramsAcrossMigrationsTest extends MigratedTrees {
             assertThatThrownBy(() -> older.add("/devs", dev(FIRST, json))).hasMessageContaining("t.Route.metric");
         }
         assertThatThrownBy(() -> older.add("/spares", dev(FIRST, "{id: s}"))).hasMessageContaining("t.Root.spares");
-        assertThatThrownBy(() -> older.upgradeSchema("at every start")).hasMessageContaining("a migration has removed");
+        assertThatThrownBy(() -> older.upgradeSchema("at every start")).hasMessageContaining("a migration has freed");
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
+import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
@@ -49,6 +50,9 @@ public interface Bridge {
     /** Returns a schema as the core has compiled it, for the other classes of this package. */
     TreeSchema compiled(Schema schema);
 
+    /** Returns the public form of a stored schema, for the other classes of this package. */
+    Schema stored(TreeSchema schema);
+
     /** Returns a node as a value. */
     static NestedValue valueOf(Schema schema, Message node) {
         return NestedValue.of(ValueTypes.of(CORE.compiled(schema)), node);
@@ -89,6 +93,9 @@ public interface Bridge {
 
     /** Prepares an {@linkplain ConfigBranch#upgradeSchema upgrade} to another schema than that of the root. */
     PreparedCommit prepareUpgrade(ConfigBranch branch, Schema newer, String message);
+
+    /** Returns differences with the values that a migration has dropped, as a watch tells them. No rewrite may lie between their states. */
+    ConfigDiff unconverted(ConfigDiff diff);
 
     /** Registers a reconciler, and returns its records. */
     Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type);

@@ -4,51 +4,68 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
 import io.revtree.Schema;
-import io.revtree.internal.proto.evolution.MissingFields;
-import io.revtree.internal.proto.schema.RemovedValues;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.proto.wire.FieldRole;
 import io.revtree.internal.proto.wire.Shapes;
-import java.util.ArrayList;
+import io.revtree.internal.tree.walk.ForwardConversion;
+import io.revtree.internal.tree.walk.ForwardConversion.Effect;
+import io.revtree.internal.tree.walk.ForwardConversion.Rewritten;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Converts messages of a schema from before a migration, also in a client, which does not get the migrations. Not thread-safe. */
+/** Converts the messages of nodes from before a migration, as the files of a folder have them. Not thread-safe. */
 public final class OlderMessages {
 
-    private final RemovedValues removed;
+    private final NodeType types;
+    private final ForwardConversion conversion;
     private final Shapes shapes = new Shapes(field -> FieldRole.OWN, type -> false);
 
-    private OlderMessages(RemovedValues removed) {
-        this.removed = removed;
+    private OlderMessages(TreeSchema older, TreeSchema newer) {
+        this.types = older.root();
+        this.conversion = new ForwardConversion(newer, older.migrations().era());
     }
 
-    /** Returns the conversion between two schemas; null if the newer one has all fields of the older one. */
+    /** Returns the conversion between two stored schemas; null unless the newer one has further migrations. */
     public static @Nullable OlderMessages between(Schema older, Schema newer) {
-        RemovedValues removed = MissingFields.valuesOf(Bridge.CORE.compiled(older), Bridge.CORE.compiled(newer));
-        return removed == null ? null : new OlderMessages(removed);
+        return Bridge.bringsMigration(older, newer) && !Bridge.bringsMigration(newer, older)
+                ? new OlderMessages(Bridge.CORE.compiled(older), Bridge.CORE.compiled(newer))
+                : null;
     }
 
-    /** Returns a message with its newer type; null if the two types contradict each other. */
-    public @Nullable Message converted(Message older, Descriptor type) {
+    /** Returns the message of a node with its newer type; null if the two types contradict each other. */
+    public @Nullable Message converted(ConfigPath path, Message older, Descriptor type) {
         try {
             return DynamicMessage.newBuilder(type)
-                    .mergeFrom(removed.without(type, older.toByteArray(), new ArrayList<>()))
+                    .mergeFrom(converted(path, older, effect -> {}))
                     .buildPartial();
         } catch (InvalidProtocolBufferException e) {
             return null;
         }
     }
 
-    /** Returns whether a message has a value in a removed field that an earlier version of it lacks. The type is the newer one. */
-    public boolean setsRemovedField(Message older, @Nullable Message earlier, Descriptor type) {
-        return !new HashSet<>(earlier == null ? List.of() : values(earlier, type)).containsAll(values(older, type));
+    private byte[] converted(ConfigPath path, Message older, Consumer<Effect> effects) {
+        byte[] canonical = Canonical.encode(shapes.plain(older.getDescriptorForType()), older.toByteArray());
+        return conversion.message(types, path, canonical, effects);
     }
 
-    private List<RemovedValues.Value> values(Message older, Descriptor type) {
-        byte[] canonical = Canonical.encode(shapes.plain(older.getDescriptorForType()), older.toByteArray());
-        return removed.in(type, canonical);
+    /** Returns whether the conversion loses a value of a message that an earlier version of it lacks. */
+    public boolean losesEdit(ConfigPath path, Message older, @Nullable Message earlier) {
+        return !(earlier == null ? Set.of() : lost(path, earlier)).containsAll(lost(path, older));
+    }
+
+    private Set<Object> lost(ConfigPath path, Message older) {
+        Set<Object> values = new HashSet<>();
+        byte[] unused = converted(path, older, effect -> {
+            if (!(effect instanceof Rewritten each) || each.value().problem() != null) {
+                values.add(effect.value());
+            }
+        });
+        return values;
     }
 }

@@ -61,10 +61,10 @@ final class OlderFiles {
                     : null;
             if (node != null) {
                 hasRead = true;
-                if (version.messages.setsRemovedField(node, version.nodes.get(file.path()), type)) {
+                if (version.messages.losesEdit(file.path(), node, version.nodes.get(file.path()))) {
                     edited.add(folder.shown(file.name()));
                 }
-                return version.messages.converted(node, type);
+                return version.messages.converted(file.path(), node, type);
             }
         }
         return null;

@@ -18,6 +18,7 @@ import io.revtree.Registration;
 import io.revtree.Resync;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.Skipped;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Feed;
 import io.revtree.service.WatchEvent;
@@ -164,7 +165,9 @@ final class RootFeed implements Feed {
             return List.of();
         }
         CommitId before = from == null ? commit.parents().get(0) : from.id();
-        return filter.diff(root.diff(before.toString(), commit.id().toString())).changes(pattern);
+        return filter.diff(Bridge.CORE.unconverted(
+                        root.diff(before.toString(), commit.id().toString())))
+                .changes(pattern);
     }
 
     /** Returns whether a state shows that a change is hidden. It cannot tell that of a node in a field which a migration has removed. */

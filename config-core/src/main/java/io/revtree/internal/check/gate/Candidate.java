@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param before the tree of the head; an empty one for the first commit
  * @param compared returns the tree from which a preview and a change id count the change: that of the head, converted if the commit
  *     brings a migration
+ * @param unconverted the tree of the head with its own types if the commit brings a rewrite, so that {@code before} is converted; else null
  * @param after the tree that the branch would have
  * @param schemaBefore the schema that the head links; null for the first commit
  * @param schemaAfter the schema that the commit would link
@@ -28,6 +29,7 @@ public record Candidate(
         CommitInfo info,
         Tree before,
         Supplier<Tree> compared,
+        @Nullable Tree unconverted,
         Tree after,
         @Nullable BlobId schemaBefore,
         BlobId schemaAfter,

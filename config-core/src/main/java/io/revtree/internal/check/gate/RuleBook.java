@@ -106,7 +106,8 @@ public final class RuleBook implements SecretRules {
             return;
         }
         TreeRules earlier = schemaBefore.equals(commit.schemaAfter()) ? rules : of(schemaBefore);
-        if (leniency == CommitInfo.Leniency.KEEP_VIOLATIONS || (earlier != null && rules.areSameAs(earlier))) {
+        if (leniency == CommitInfo.Leniency.KEEP_VIOLATIONS
+                || (earlier != null && commit.unconverted() == null && rules.areSameAs(earlier))) {
             rules.checkChange(commit.before().in(rules.context(), stored.get()), after, out::addLazily);
             return;
         }
@@ -115,11 +116,14 @@ public final class RuleBook implements SecretRules {
         } else {
             rules.checkAllBeyond(
                     earlier,
-                    () -> new TypedTree(commit.before().in(earlier.context(), stored.get()), commit.branch()),
+                    () -> new TypedTree(
+                            Objects.requireNonNullElse(commit.unconverted(), commit.before())
+                                    .in(earlier.context(), stored.get()),
+                            commit.branch()),
                     after,
                     out::addLazily);
         }
-        out.suggest("this commit changes the rules; mend the data first, or accept the violations that it already has"
-                + " with --keep-violations");
+        out.suggest("this commit " + (commit.unconverted() == null ? "changes the rules" : "converts values")
+                + "; mend the data first, or accept the violations that it already has" + " with --keep-violations");
     }
 }

@@ -136,6 +136,18 @@ public final class Branch {
         return head.tree().in(context, head().tree());
     }
 
+    /** Returns the tree of a head with the types of an update, as hooks compare the two. They do not see the changes of a rewrite. */
+    Tree startOf(BranchHead head, BranchUpdate update) {
+        return drafter.start(
+                head, update, update.tree(), update.schemaOr(head.commit().schema()));
+    }
+
+    /** Returns the tree of a head as the migrations that a hashed update brings leave it. */
+    public Tree converted(BranchHead head, BranchUpdate update) {
+        return drafter.converted(
+                head, update, update.tree(), update.schemaOr(head.commit().schema()));
+    }
+
     /** Returns the commits that drafts may be based on and that are not in the store yet. */
     public Map<BlobId, CommitObject> unpublished() {
         Map<BlobId, CommitObject> commits = new HashMap<>();

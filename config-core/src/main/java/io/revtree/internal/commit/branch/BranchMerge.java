@@ -10,6 +10,7 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.graph.MergeBases;
 import io.revtree.internal.commit.graph.PruneRetry;
+import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.ForwardMerge;
 import io.revtree.internal.commit.repository.ForwardMerge.Side;
 import io.revtree.internal.commit.repository.Repository;
@@ -64,7 +65,11 @@ public final class BranchMerge implements CommitAttempt {
         this.from = from;
         this.keys = keys;
         this.decide = decide;
-        repository.schemas().checkReadable(from.schema());
+        if (!repository
+                .conversions()
+                .rewrites(from.schema(), into.head().commit().schema())) {
+            repository.schemas().checkReadable(from.schema());
+        }
         this.theirs = repository.tree(from);
     }
 
@@ -103,7 +108,13 @@ public final class BranchMerge implements CommitAttempt {
         BlobId schema = repository
                 .schemas()
                 .merged(bases.stream().map(CommitObject::schema).toList(), ours.schema(), from.schema());
-        Tree ourTree = into.treeOf(head, repository.context(schema));
+        Conversions conversions = repository.conversions();
+        Tree ourTree = conversions.typed(
+                head.tree(),
+                ours.schema(),
+                repository.context(schema),
+                schema,
+                into.head().tree());
         List<Side> baseSides = bases.stream()
                 .map(base -> new Side(repository.ancestor(base, ourTree), base.schema()))
                 .toList();
@@ -113,7 +124,9 @@ public final class BranchMerge implements CommitAttempt {
                 merge.of(
                                 baseSides,
                                 new Side(ourTree, ours.schema()),
-                                new Side(theirs.in(ourTree.context()), from.schema()),
+                                new Side(
+                                        conversions.typed(theirs, from.schema(), ourTree.context(), schema, theirs),
+                                        from.schema()),
                                 decide)
                         .orThrow()
                         .hash(),

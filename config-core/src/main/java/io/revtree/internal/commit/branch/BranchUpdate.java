@@ -49,7 +49,7 @@ public sealed interface BranchUpdate {
             return new Restart(other);
         }
         if (this instanceof Migrate migrate) {
-            return new Migrate(other, migrate.converted, migrate.schema);
+            return new Migrate(other, migrate.converted, migrate.schema, migrate.counts);
         }
         if (this instanceof Upgrade upgrade) {
             return new Upgrade(other, upgrade.newer);
@@ -81,12 +81,13 @@ public sealed interface BranchUpdate {
     record Upgrade(Tree tree, TreeSchema newer) implements BranchUpdate {}
 
     /**
-     * New commit that gives the branch a schema without some fields. None is made if schema and tree equal those of the head.
+     * New commit that removes or converts fields. None is made if schema and tree equal those of the head.
      *
      * @param tree the tree of the commit
-     * @param converted the hashed tree of the head without the values of these fields; only hooks make the two trees differ
+     * @param converted the hashed tree of the head as the migration has converted it; only hooks make the two trees differ
+     * @param counts the rest of the message
      */
-    record Migrate(Tree tree, Tree converted, BlobId schema) implements BranchUpdate {}
+    record Migrate(Tree tree, Tree converted, BlobId schema, String counts) implements BranchUpdate {}
 
     /**
      * New commit with two parents, the head and another commit. It is made even if the tree equals that of a parent.

@@ -14,6 +14,7 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.SkipChain;
 import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
@@ -128,7 +129,7 @@ final class Drafter {
                         ? after.context()
                         : stored;
         Tree known = landed.get().tree();
-        Tree was = base.tree().in(types, known);
+        Tree was = repository.conversions().typed(base.tree(), own, types, brought, known);
         Tree now = after.in(types, known);
         CommitObject merged = update.secondParent();
         CatchUp catchUp = merged == null
@@ -163,7 +164,7 @@ final class Drafter {
     /** Returns a tree with the types from before a migration. Only these show a guard the nodes that it removes, which may be protected. */
     private static Tree withOlderTypes(Tree tree, TreeContext older, Tree stored) {
         try {
-            return tree.in(older, stored);
+            return tree.across(older, stored);
         } catch (SchemaMismatchException e) {
             throw new SchemaMismatchException(
                     "this commit removes child fields and fills new ones, so that its rights cannot be"
@@ -205,7 +206,13 @@ final class Drafter {
         }
         return update instanceof BranchUpdate.FastForward forward
                 ? fastForward(base, forward)
-                : commit(base, info, next, update.secondParent());
+                : commit(
+                        base,
+                        update instanceof BranchUpdate.Migrate migrate
+                                ? info.saying(info.message() + migrate.counts())
+                                : info,
+                        next,
+                        update.secondParent());
     }
 
     /** Refuses values in removed fields, and a migration for which the workflows of the branch are not ready. */
@@ -215,17 +222,35 @@ final class Drafter {
             return;
         }
         if (!(update instanceof BranchUpdate.FastForward)) {
-            RemovedFieldCheck.refuseValues(schema, start(base, update, next), next.tree());
+            RemovedFieldCheck.refuseValues(
+                    schema,
+                    update instanceof BranchUpdate.Migrate
+                            ? converted(base, update, next.tree(), next.schema())
+                            : start(base, update, next.tree(), next.schema()),
+                    next.tree());
         }
         if (repository.schemas().bringsMigration(base.commit().schema(), next.schema())) {
             migrations.admit(base, next.tree(), next.schema());
         }
     }
 
-    /** Returns the tree of the head with the types of the next state; for a migration, as that has converted it. */
-    private Tree start(BranchHead base, BranchUpdate update, NextState next) {
-        Tree tree = update instanceof BranchUpdate.Migrate migrate ? migrate.converted() : base.tree();
-        return tree.in(next.tree().context(), landed.get().tree());
+    /** Returns the tree of the head with the types of a next one. Only a rewrite, whose old values these cannot read, converts it. */
+    Tree start(BranchHead base, BranchUpdate update, Tree next, BlobId schema) {
+        return repository.conversions().rewrites(base.commit().schema(), schema)
+                ? converted(base, update, next.hash(), schema)
+                : base.tree().in(next.context(), landed.get().tree());
+    }
+
+    /** Returns the tree of the head as the migrations of a next, hashed one leave it. */
+    Tree converted(BranchHead base, BranchUpdate update, Tree next, BlobId schema) {
+        Tree stored = landed.get().tree();
+        if (update instanceof BranchUpdate.Migrate migrate) {
+            return migrate.converted().in(next.context(), stored);
+        }
+        Conversions conversions = repository.conversions();
+        BlobId own = base.commit().schema();
+        return conversions.converted(
+                conversions.typed(base.tree(), own, next.context(), schema, stored), own, next, schema);
     }
 
     /** Makes a merge of a fast-forward if there are rules or checks: listeners would get each unchecked commit on its way. */
@@ -268,10 +293,11 @@ final class Drafter {
         if (secrets == null) {
             return new NextState(tree, schema, true, List.of());
         }
+        Tree before = start(base, update, tree, schema);
         info.sealing()
                 .noteSource(
                         repository.secrets().of(parent.schema()),
-                        base.tree().in(secrets.context(), landed.get().tree()));
+                        before.in(secrets.context(), landed.get().tree()));
         if (update instanceof BranchUpdate.Merge merge) {
             repository.noteSource(info.sealing(), merge.merged());
             if (merge.catchesUp()) {
@@ -282,7 +308,7 @@ final class Drafter {
                 .of(
                         parent.schema(),
                         repository.schemas().read(parent.schema()),
-                        base.tree(),
+                        before,
                         tree,
                         landed.get().tree());
         // An old plain value that is restored can turn out to be the secret that the head has.
@@ -294,14 +320,14 @@ final class Drafter {
     }
 
     private Candidate candidate(BranchHead base, CommitInfo info, BranchUpdate update, NextState next) {
-        Tree before = base.tree().in(next.tree().context(), landed.get().tree());
+        boolean rewrites = repository.conversions().rewrites(base.commit().schema(), next.schema());
+        Tree before = start(base, update, next.tree(), next.schema());
         return new Candidate(
                 branch,
                 info,
                 before,
-                () -> update instanceof BranchUpdate.Migrate
-                        ? start(base, update, next)
-                        : repository.schemas().converted(before, base.commit().schema(), next.tree(), next.schema()),
+                () -> converted(base, update, next.tree(), next.schema()),
+                rewrites ? base.tree() : null,
                 next.tree(),
                 base.commit().schema(),
                 next.schema(),
@@ -318,7 +344,7 @@ final class Drafter {
             repository.schemas().collect(next.schema(), batch);
         }
         boolean isSameContext = base.tree().context() == tree.context();
-        tree.collectNew(isSameContext ? base.tree() : landed.get().tree().in(tree.context()), batch);
+        tree.collectNew(isSameContext ? base.tree() : landed.get().tree().across(tree.context()), batch);
         return batch;
     }
 

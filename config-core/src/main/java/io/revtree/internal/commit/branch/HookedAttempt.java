@@ -77,7 +77,7 @@ public final class HookedAttempt implements CommitAttempt {
     private static BranchUpdate withHooks(
             Branch branch, CommitInfo info, BeforeHookRun hooks, BranchHead head, BranchUpdate wanted) {
         BranchUpdate update = branch.judged(head, info, wanted);
-        Tree before = branch.treeOf(head, update.tree().context());
+        Tree before = branch.startOf(head, update);
         EditSealer sealer =
                 hooks.hasHooks() ? branch.sealer(update.schemaOr(head.commit().schema()), info.sealing()) : null;
         // A merge or a restore can bring plain values from before their field was marked.
@@ -107,7 +107,7 @@ public final class HookedAttempt implements CommitAttempt {
     public void landed(BranchHead before, BranchHead after) {
         attempt.landed(before, after);
         afterHooks.landed(
-                before.tree().in(after.tree().context()),
+                branch.startOf(before, new BranchUpdate.FastForward(after.tree(), after.commit())),
                 after.tree(),
                 after.commit().commit());
     }

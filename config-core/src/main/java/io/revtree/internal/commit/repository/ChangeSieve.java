@@ -81,7 +81,10 @@ public final class ChangeSieve implements Iterator<CommitObject> {
         List<@Nullable Boolean> verdicts = steps.get(0)
                 .context()
                 .reader()
-                .together(steps, step -> isSame.test(tree(step, step.parent()), tree(step, step.commit())));
+                .together(
+                        steps,
+                        step -> step.parent().schema().equals(step.commit().schema())
+                                && isSame.test(tree(step, step.parent()), tree(step, step.commit())));
         for (int i = 0; i < steps.size(); i++) {
             if (!Boolean.TRUE.equals(verdicts.get(i))) {
                 passed.add(steps.get(i).commit());

@@ -41,7 +41,7 @@ public final class CommitPatch {
         if (repository.schemas().bringsMigration(parent.schema(), commit.schema())) {
             throw new SchemaMismatchException("commit " + commit.id()
                     + " has brought a migration, which is neither reverted nor cherry-picked; merge it, or change the schema"
-                    + " again. A removed field can come back with a new number");
+                    + " again. Another migration leads back, and a removed field can return with a new number");
         }
         return new CommitPatch(
                 new Side(repository.tree(parent), parent.schema()), new Side(repository.tree(commit), commit.schema()));
@@ -61,16 +61,19 @@ public final class CommitPatch {
      */
     public Tree applyTo(Tree head, ForwardMerge merge, Function<Conflict, MergeChoice> decide) {
         Tree merged = merge.of(
-                        List.of(typedLike(head, before)),
+                        List.of(typedLike(head, before, merge)),
                         new Side(head, merge.schema()),
-                        typedLike(head, after),
+                        typedLike(head, after, merge),
                         decide)
                 .orThrow();
         return HiddenChildren.refuse(
                 head, merge.merger().carried(head, merged), after.tree().context());
     }
 
-    private static Side typedLike(Tree head, Side side) {
-        return new Side(side.tree().in(head.context()), side.schema());
+    private static Side typedLike(Tree head, Side side, ForwardMerge merge) {
+        Conversions conversions = merge.repository().conversions();
+        return new Side(
+                conversions.typed(side.tree(), side.schema(), head.context(), merge.schema(), side.tree()),
+                side.schema());
     }
 }

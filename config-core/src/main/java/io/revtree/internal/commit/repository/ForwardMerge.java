@@ -1,5 +1,8 @@
 package io.revtree.internal.commit.repository;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
@@ -8,7 +11,9 @@ import io.revtree.ConflictValues;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.MergeChoice;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.check.secrets.SecretMerge;
+import io.revtree.internal.proto.schema.RemovedField;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
@@ -18,15 +23,18 @@ import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ConvertedChange;
 import io.revtree.internal.tree.walk.ForwardConversion;
+import io.revtree.internal.tree.walk.ForwardConversion.Effect;
 import io.revtree.internal.tree.walk.ForwardConversion.Loss;
 import io.revtree.internal.tree.walk.LazyPath;
+import io.revtree.internal.tree.walk.UnfitValues;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,33 +54,43 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
 
     /** Merges as {@link SecretMerge#of(List, Tree, Tree, Function)} does. */
     public Merged of(List<Side> bases, Side ours, Side theirs, Function<Conflict, MergeChoice> decide) {
-        ForwardConversion conversion = Stream.concat(bases.stream(), Stream.of(ours, theirs))
-                .map(side -> repository.schemas().conversion(side.schema, schema))
-                .filter(Objects::nonNull)
-                .findAny()
-                .orElse(null);
-        List<Tree> states = new ArrayList<>(bases.stream().map(Side::tree).toList());
-        if (conversion == null) {
+        Conversions conversions = repository.conversions();
+        boolean isOursOlder = conversions.between(ours.schema, schema) != null;
+        Side olderSide = isOursOlder ? ours : theirs;
+        Tree newer = isOursOlder ? theirs.tree : ours.tree;
+        // A base of an earlier era than both sides first catches up with the older side.
+        List<Tree> states = new ArrayList<>();
+        for (Side base : bases) {
+            boolean isEarlier = conversions.rewrites(base.schema, olderSide.schema);
+            states.add(
+                    isEarlier
+                            ? conversions.converted(base.tree, base.schema, olderSide.tree, olderSide.schema)
+                            : base.tree);
+        }
+        if (Stream.concat(bases.stream(), Stream.of(olderSide))
+                .allMatch(side -> conversions.between(side.schema, schema) == null)) {
             return merger.of(states, ours.tree, theirs.tree, decide);
         }
 
         // 1. Convert the change of the older side.
-        boolean isOursOlder = repository.schemas().conversion(ours.schema, schema) != null;
-        states.add(isOursOlder ? ours.tree : theirs.tree);
+        states.add(olderSide.tree);
         Map<List<Object>, Loss> edits = new LinkedHashMap<>();
+        UnfitValues unfit = new UnfitValues();
         WorkMemory.Tally memory = new WorkMemory.Tally();
-        List<Tree> converted = new ConvertedChange(
-                        conversion,
-                        loss -> {
-                            memory.add(CONFLICT_BYTES);
-                            edits.putIfAbsent(List.of(loss.place(), loss.value().path()), loss);
-                        },
-                        loss -> {})
-                .of(states, isOursOlder ? theirs.tree : ours.tree);
+        Consumer<Effect> set = unfit.andThen(effect -> {
+            if (effect instanceof Loss loss) {
+                memory.add(CONFLICT_BYTES);
+                edits.putIfAbsent(List.of(loss.place(), loss.value().path()), loss);
+            }
+        });
+        Schemas schemas = repository.schemas();
+        ForwardConversion conversion = new ForwardConversion(schemas.read(schema), schemas.eraOf(olderSide.schema));
+        List<Tree> converted = new ConvertedChange(conversion, set, effect -> {}).of(states, newer);
+        unfit.refuseAny(UnfitValues.OF_HISTORY);
         Tree older = converted.get(bases.size());
 
         // 2. Decide its edits of removed fields.
-        TreeSchema olderSchema = repository.schemas().read(isOursOlder ? ours.schema : theirs.schema);
+        TreeSchema olderSchema = schemas.read(olderSide.schema);
         List<Conflict> left = new ArrayList<>();
         for (Loss edit : edits.values()) {
             ConfigPath path = ConfigPath.parse(edit.place().toString());
@@ -87,7 +105,7 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
             if (choice == MergeChoice.LEAVE) {
                 left.add(conflict);
             } else if (choice == (isOursOlder ? MergeChoice.THEIRS : MergeChoice.OURS)) {
-                older = DisplacedMembers.restored(older, converted.get(0), olderSchema, edit);
+                refuseIfInOneof(edit, olderSchema);
             }
         }
 
@@ -99,6 +117,26 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                 decide);
         left.addAll(merged.conflicts());
         return new Merged(merged.tree(), ThreeWayMerge.inPathOrder(left, merged.tree()));
+    }
+
+    /** The edit of a member of a oneof may have cleared another one, and a decision against it must not leave the oneof empty. */
+    private void refuseIfInOneof(Loss edit, TreeSchema older) {
+        RemovedField removed = edit.value().field();
+        for (Descriptor type : repository
+                .schemas()
+                .read(schema)
+                .types
+                .successorsIn(older.types)
+                .getOrDefault(removed.message(), Set.of())) {
+            FieldDescriptor field = type.findFieldByNumber(removed.number());
+            OneofDescriptor oneof = field == null ? null : field.getRealContainingOneof();
+            if (oneof != null && oneof.getFieldCount() > 1) {
+                throw new SchemaMismatchException(
+                        edit.place() + " " + edit.value().path()
+                                + ": the older side has set this removed member of the oneof " + oneof.getName()
+                                + ", and so has cleared the others; take that edit back on its branch, or decide for it and set the oneof afterwards");
+            }
+        }
     }
 
     private @Nullable Message node(Tree tree, ConfigPath path) {

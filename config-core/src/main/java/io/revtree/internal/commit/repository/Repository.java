@@ -65,6 +65,7 @@ public final class Repository {
     private final HistoryCutsRef cutsRef;
     private final Commits commits;
     private final Schemas schemas;
+    private final Conversions conversions;
     private final RefLifecycle refs;
     private final Checks checks;
     private final SecretBook secrets;
@@ -96,14 +97,16 @@ public final class Repository {
         this.settings = settings;
         this.schemas = new Schemas(reader, schema, schemaObject, isOwnSchema);
         this.context = new TreeContext(
-                schema.root(),
-                reader,
-                meta.rules(),
-                settings.indexBytesMax(),
-                isOwnSchema ? schemas::beyondProgram : null);
+                        schema.root(),
+                        reader,
+                        meta.rules(),
+                        settings.indexBytesMax(),
+                        isOwnSchema ? schemas::beyondProgram : null)
+                .inEra(schemas::programEra);
         this.contexts = new TreeContexts(schemas, context);
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
+        this.conversions = new Conversions(schemas, commits);
         this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
         this.checks = settings.allChecks(new RuleBook(schemas::read, contexts::forRules));
         this.secrets = new SecretBook(schemas::read, contexts::forRules, checks.rules());
@@ -313,6 +316,7 @@ public final class Repository {
     /**
      * Returns the tree of a commit with the types of a descendant's tree, without reading the commit's own schema. The
      * schema of a descendant has all that those before it have, except for removed fields, whose values count as unknown ones.
+     * The own fields of an earlier era can only be compared as bytes, or {@linkplain Conversions converted}.
      *
      * @throws PrunedRevisionException if the commit was pruned and its tree is gone
      */
@@ -483,6 +487,10 @@ public final class Repository {
 
     public Schemas schemas() {
         return schemas;
+    }
+
+    public Conversions conversions() {
+        return conversions;
     }
 
     /** Creates a batch for the objects of a commit. */

@@ -8,9 +8,12 @@ import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.HiddenChildren;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
+import io.revtree.internal.tree.walk.ForwardConversion.Effect;
+import io.revtree.internal.tree.walk.UnfitValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -36,18 +39,22 @@ public final class RestoreEdit {
                     + " has a migration that this branch lacks, so restoring from it would clear the fields that it has removed;"
                     + " merge the migration first");
         }
+        Conversions conversions = repository.conversions();
+        conversions.checkSource(from, newest);
         Tree source = repository.tree(from);
-        Tree typed = source.in(context);
+        Tree typed = conversions.typed(source, from.schema(), context, newest.schema(), source);
         ConfigPath list = typed.outermostList(path);
-        ForwardConversion conversion = repository.schemas().conversion(from.schema(), newest.schema());
-        UnaryOperator<Tree> converted =
-                state -> conversion == null ? state : conversion.at(state, list == null ? path : list);
-        Tree then = converted.apply(typed);
-        List<Tree> between = list == null
-                ? List.of()
-                : statesSince(repository, list, from, newest, typed).stream()
-                        .map(converted)
-                        .toList();
+        ForwardConversion conversion = conversions.between(from.schema(), newest.schema());
+        UnfitValues unfit = new UnfitValues();
+        // The other elements of a list are only compared.
+        Consumer<Effect> restored = effect -> {
+            if (list == null || ConfigPath.parse(effect.place().toString()).startsWith(typed.spelled(path))) {
+                unfit.accept(effect);
+            }
+        };
+        Tree then = conversion == null ? typed : conversion.at(typed, list == null ? path : list, null, restored);
+        unfit.refuseAny(UnfitValues.OF_HISTORY);
+        List<Tree> between = list == null ? List.of() : statesSince(repository, list, from, newest, typed);
         if (source == typed) {
             return tree -> tree.restore(path, then, between);
         }
@@ -55,7 +62,7 @@ public final class RestoreEdit {
         return tree -> HiddenChildren.refuse(tree, tree.shared().restore(path, then, between), source.context());
     }
 
-    /** Returns the states of a container after a commit, oldest first; none if it is not in the log of the newest. */
+    /** Returns the converted states of a container after a commit, oldest first; none if it is not in the log of the newest. */
     private static List<Tree> statesSince(
             Repository repository, ConfigPath list, CommitObject from, CommitObject newest, Tree typed) {
         Commits commits = repository.commits();
@@ -67,7 +74,9 @@ public final class RestoreEdit {
         List<Tree> states = new ArrayList<>();
         ChangeSieve.of(log, commit -> typed.context(), (before, after) -> before.isSameAt(list, after))
                 .forEach(commit -> {
-                    Tree tree = repository.ancestor(commit, typed);
+                    ForwardConversion conversion = repository.conversions().between(commit.schema(), newest.schema());
+                    Tree stored = repository.ancestor(commit, typed);
+                    Tree tree = conversion == null ? stored : conversion.at(stored, list, null, effect -> {});
                     if (states.isEmpty() || !tree.isSameAt(list, states.get(states.size() - 1))) {
                         states.add(tree);
                     }

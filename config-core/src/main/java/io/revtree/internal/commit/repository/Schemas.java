@@ -15,15 +15,13 @@ import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.schema.OutdatedTypes;
 import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.object.StoredObject;
-import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.tree.walk.ConvertedChange;
-import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +55,10 @@ public final class Schemas {
     private final ConcurrentMap<BlobId, BlobId> next = new ConcurrentHashMap<>();
     private final Set<BlobId> withSameNumbers = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final ConcurrentMap<BlobId, MigrationLog> logs = new ConcurrentHashMap<>();
+
+    /** Negative until a program with its own schema has opened a branch. */
+    private final AtomicInteger programEra;
 
     /** Schemas that were combined from two others. They may not be in the store yet. */
     private final ConcurrentMap<BlobId, StoredObject> combined = new ConcurrentHashMap<>();
@@ -69,6 +72,7 @@ public final class Schemas {
      */
     Schemas(ObjectReader reader, TreeSchema program, StoredObject stored, boolean isOwn) {
         this.isOwn = isOwn;
+        this.programEra = new AtomicInteger(isOwn ? -1 : program.migrations().era());
         this.cache = new SchemaCache(isOwn ? null : program);
         this.reader = reader;
         this.program = program;
@@ -141,6 +145,9 @@ public final class Schemas {
 
     private BlobId withProgram(BlobId head) {
         if (head.equals(stored.id())) {
+            if (isOwn && programEra.get() != 0) {
+                checkEra(head);
+            }
             return head;
         }
         BlobId known = next.get(head);
@@ -154,6 +161,10 @@ public final class Schemas {
 
     private BlobId compare(BlobId head) {
         TreeSchema theirs = read(head);
+        OutdatedTypes.check(program, theirs);
+        if (isOwn) {
+            checkEra(head);
+        }
         // An older program never brings a removed field back.
         TreeSchema own = FieldRemoval.caughtUp(program, theirs);
         List<String> differences = TreeSchema.differences(theirs, own);
@@ -250,9 +261,19 @@ public final class Schemas {
         if (bringsMigration(older, newer) && bases.stream().allMatch(older::equals)) {
             return readable(newer);
         }
+        if (eraOf(older) != eraOf(newer)) {
+            SchemaMigration.checkIncludes(migrated, read(older));
+            if (!bases.contains(older)) {
+                throw new SchemaMismatchException(
+                        "one side has changed the schema, and the other has converted values by a migration;"
+                                + " run the same revtree migrate on the first side, with its own additions, and merge then");
+            }
+            return readable(newer);
+        }
         SchemaMigration.checkMerges(read(bases.get(0)), read(older), migrated);
-        UnaryOperator<BlobId> caughtUp =
-                id -> bringsMigration(id, newer) ? idOf(FieldRemoval.caughtUp(read(id), migrated)) : id;
+        UnaryOperator<BlobId> caughtUp = id -> bringsMigration(id, newer) && eraOf(id) == eraOf(newer)
+                ? idOf(FieldRemoval.caughtUp(read(id), migrated))
+                : id;
         return mergedAlike(bases.stream().map(caughtUp).toList(), caughtUp.apply(ours), caughtUp.apply(theirs));
     }
 
@@ -261,28 +282,41 @@ public final class Schemas {
         if (from.equals(to)) {
             return false;
         }
-        MigrationLog log = read(to).migrations();
-        return !log.isEmpty() && !read(from).migrations().includes(log);
+        MigrationLog log = logOf(to);
+        return !log.isEmpty() && !logOf(from).includes(log);
     }
 
-    /** Returns the conversion that a state with one schema needs to meet one with another; null if it needs none. */
-    public @Nullable ForwardConversion conversion(BlobId from, BlobId to) {
-        return bringsMigration(from, to) ? new ForwardConversion(read(to)) : null;
+    /** Returns the {@linkplain MigrationLog era} of a schema that commits link. It compiles only one that has migrations. */
+    public int eraOf(BlobId schema) {
+        return logOf(schema).era();
     }
 
-    /**
-     * Converts a hashed state with one schema for another, at a cost that follows its differences from a state with that other one.
-     *
-     * @param like that state, hashed and with the same context
-     */
-    public Tree converted(Tree state, BlobId from, Tree like, BlobId to) {
-        ForwardConversion conversion = conversion(from, to);
-        // Where the two are equal, there is nothing to convert.
-        return conversion == null
-                ? state
-                : new ConvertedChange(conversion, loss -> {}, loss -> {})
-                        .of(List.of(like, state), like)
-                        .get(1);
+    private MigrationLog logOf(BlobId schema) {
+        MigrationLog known = schema.equals(stored.id()) ? program.migrations() : logs.get(schema);
+        if (known == null) {
+            boolean hasLog = SchemaBody.parse(body(object(schema))).required().contains(MigrationLog.FEATURE);
+            known = hasLog ? read(schema).migrations() : MigrationLog.NONE;
+            logs.put(schema, known);
+        }
+        return known;
+    }
+
+    /** Returns the era of the program's types: that of the first branch that it has opened. */
+    int programEra() {
+        return Math.max(0, programEra.get());
+    }
+
+    /** Refuses a schema of another era than the program's. Types that fit both would not know which values were converted. */
+    private void checkEra(BlobId schema) {
+        int era = eraOf(schema);
+        int own = programEra.updateAndGet(known -> known < 0 ? era : known);
+        if (era != own) {
+            throw new SchemaMismatchException(
+                    era > own
+                            ? "a migration converts the values of this branch, and a program with a schema of its own does not follow that;"
+                                    + " start it again with the new schema. To make or merge such a migration, use the shell, or a root without a schema"
+                            : "this branch lacks a migration that has converted the values of the program's branch; merge it with the shell first");
+        }
     }
 
     /** Merges schemas that have the same migrations. */
@@ -298,7 +332,7 @@ public final class Schemas {
     }
 
     private BlobId combine(List<BlobId> bases, BlobId ours, BlobId theirs) {
-        boolean needsProgram = isOwn || !isOrdered(ours, theirs);
+        boolean needsProgram = isOwn || (!isOrdered(ours, theirs) && eraOf(ours) == programEra());
         BlobId one = needsProgram ? withProgram(ours) : ours;
         BlobId other = needsProgram ? withProgram(theirs) : theirs;
         if (one.equals(other)) {
@@ -356,13 +390,17 @@ public final class Schemas {
             return program;
         }
         return cache.get(id, () -> {
-            StoredObject known = combined.get(id);
-            TreeSchema schema = decode(known != null ? known : reader.read(id, ObjectKind.SCHEMA));
+            TreeSchema schema = decode(object(id));
             if (isOwn) {
                 schema.rememberNamesOf(program);
             }
             return schema;
         });
+    }
+
+    private StoredObject object(BlobId schema) {
+        StoredObject known = combined.get(schema);
+        return known != null ? known : reader.read(schema, ObjectKind.SCHEMA);
     }
 
     /**

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Selects the types by which the tree of a commit is read and edited. A program with a schema of its own uses that one
- * for every commit. A program without one uses the schema that each commit links. Thread-safe.
+ * for every commit of its era. For the others, and without one, a program uses the schema that each commit links. Thread-safe.
  */
 final class TreeContexts {
 
@@ -29,7 +29,7 @@ final class TreeContexts {
 
     /** Returns the context for commits that link a schema. */
     TreeContext of(BlobId schema) {
-        return first.followsSchemas() ? linked(schema) : first;
+        return first.followsSchemas() || schemas.eraOf(schema) != first.era() ? linked(schema) : first;
     }
 
     /**
@@ -38,13 +38,14 @@ final class TreeContexts {
      */
     TreeContext forRules(BlobId schema) {
         boolean isOwnEnough = !first.followsSchemas()
+                && schemas.eraOf(schema) == first.era()
                 && hasAllNames.computeIfAbsent(schema, id -> TypeNames.areAllIn(schemas.program(), schemas.read(id)));
         return isOwnEnough ? first : linked(schema);
     }
 
     /** Returns the context with the types of a schema that commits link, also if the program has its own. */
     TreeContext linked(BlobId schema) {
-        if (schemas.isProgram(schema)) {
+        if (schemas.isProgram(schema) && schemas.eraOf(schema) == first.era()) {
             return first;
         }
         return bySchema.computeIfAbsent(schemas.read(schema), linked -> first.withRoot(linked.root()));

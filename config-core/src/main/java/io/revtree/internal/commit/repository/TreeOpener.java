@@ -236,6 +236,7 @@ public final class TreeOpener {
                                 info,
                                 empty,
                                 () -> empty,
+                                null,
                                 tree,
                                 null,
                                 schemaId,

@@ -50,9 +50,7 @@ public final class ConflictDecider implements Function<Conflict, MergeChoice> {
         // With conflicts there would be no commit, which hooks and checks could see.
         Tree next = update.tree().hash();
         BlobId schema = update.schemaOr(head.commit().schema());
-        Tree before = writer.repository()
-                .schemas()
-                .converted(head.tree().in(next.context()), head.commit().schema(), next, schema);
+        Tree before = branch.converted(head, update.with(next));
         return new ConfigPreview(
                 writer.repository().previewed(schema, before, next),
                 ThreeWayMerge.inPathOrder(left, next),

@@ -1,21 +1,26 @@
 package io.revtree.internal.commit.write;
 
 import io.revtree.CommitOutcome;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
-import io.revtree.PreparedMigration;
+import io.revtree.PreparedCommit;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.BranchUpdate;
 import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.evolution.MigrationRequest;
 import io.revtree.internal.proto.evolution.SchemaMigration;
+import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.RemovedField;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ConvertedChange;
 import io.revtree.internal.tree.walk.ForwardConversion;
+import io.revtree.internal.tree.walk.ForwardConversion.Effect;
 import io.revtree.internal.tree.walk.ForwardConversion.Loss;
+import io.revtree.internal.tree.walk.ForwardConversion.Rewritten;
+import io.revtree.internal.tree.walk.UnfitValues;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,20 +31,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The migration of a branch. It converts the whole tree once, while no other commit has to wait. On each newer head it converts only what
  * was committed meanwhile. Not thread-safe.
  */
-public final class MigrationCommit implements PreparedMigration {
+public final class MigrationCommit implements PreparedCommit {
 
     private static final int EXAMPLES_MAX = 3;
+    private static final int COUNTS_MAX = 100;
 
     private final BranchWriter writer;
     private final Repository repository;
     private final TreeSchema target;
-    private final List<String> drops;
+    private final MigrationRequest request;
     private final LongConsumer progress;
     private final Runnable landed;
 
@@ -49,20 +56,29 @@ public final class MigrationCommit implements PreparedMigration {
     /**
      * @param progress receives the number of nodes that were read so far
      * @param landed runs after the commit
+     *
      */
     public MigrationCommit(
-            BranchWriter writer, TreeSchema target, List<String> drops, LongConsumer progress, Runnable landed) {
+            BranchWriter writer, TreeSchema target, MigrationRequest request, LongConsumer progress, Runnable landed) {
+
         this.writer = writer;
         this.repository = writer.repository();
         this.target = target;
-        this.drops = drops;
+        this.request = request;
         this.progress = progress;
         this.landed = landed;
     }
 
-    @Override
     public SortedMap<String, Long> lostValues() {
-        return new TreeMap<>(converted(newestHead()).counts);
+        return new TreeMap<>(converted(newestHead()).lost);
+    }
+
+    public SortedMap<String, Long> convertedValues() {
+        return new TreeMap<>(converted(newestHead()).rewritten);
+    }
+
+    public TreeSchema schema() {
+        return repository.schemas().read(planned(newestHead()).schema);
     }
 
     @Override
@@ -88,29 +104,32 @@ public final class MigrationCommit implements PreparedMigration {
         return writer.branch().refresh();
     }
 
-    private Conversion converted(BranchHead head) {
+    private Conversion planned(BranchHead head) {
         Conversion known = last;
+        BlobId older = head.commit().schema();
+        last = known != null && known.older.equals(older) ? known : new Conversion(older);
+        return last;
+    }
+
+    private Conversion converted(BranchHead head) {
+        Conversion next = planned(head);
         last = null; // a conversion that fails halfway has wrong counts
-        Conversion next = known != null && known.older.equals(head.commit().schema())
-                ? known
-                : new Conversion(head.commit().schema());
         last = repository.reading(head.commit(), () -> next.advanceTo(head));
         return next;
     }
 
     /** The conversion of the heads that link one schema. */
     private final class Conversion {
+
         private final BlobId older;
         private final SchemaMigration plan;
         private final BlobId schema;
 
-        /** The number of values by the full name of each removed field. */
-        private final Map<String, Long> counts = new TreeMap<>();
+        /** The numbers of values, by the full names of the fields in the older schema. */
+        private final Map<String, Long> lost = new TreeMap<>();
 
+        private final Map<String, Long> rewritten = new TreeMap<>();
         private final Map<String, List<String>> examples = new HashMap<>();
-
-        /** The older names of the fields, by the names that the losses have. Messages can be renamed too. */
-        private final Map<RemovedField, String> names = new HashMap<>();
 
         /** The newest tree that was converted, and the result. */
         private @Nullable Tree source;
@@ -118,60 +137,88 @@ public final class MigrationCommit implements PreparedMigration {
         private @Nullable Tree result;
 
         Conversion(BlobId older) {
-            TreeSchema stored = repository.schemas().read(older);
             this.older = older;
-            this.plan = SchemaMigration.of(stored, target, drops);
+            this.plan = SchemaMigration.of(repository.schemas().read(older), target, request);
             this.schema = repository.schemas().next(repository.schemas().idOf(plan.result()));
             if (!schema.equals(older)) {
                 repository.checkFormatForNew(schema);
             }
-            var successors = stored.types.successorsIn(plan.result().types);
-            for (RemovedField field : plan.removed()) {
-                counts.put(field.toString(), 0L);
-                field.in(successors).forEach(renamed -> names.put(renamed, field.toString()));
-            }
+            plan.steps().removed().forEach(field -> lost.put(field.toString(), 0L));
+            Stream.ofNullable(plan.steps().rewrite())
+                    .flatMap(Steps::of)
+                    .forEach(step -> rewritten.put(step.getField(), 0L));
         }
 
         Conversion advanceTo(BranchHead head) {
-            Tree tree = writer.branch().treeOf(head, repository.context(schema));
-            ForwardConversion conversion = new ForwardConversion(plan.result(), () -> progress.accept(++visited));
-            if (plan.removed().isEmpty()) {
+            Tree tree = repository
+                    .conversions()
+                    .typed(
+                            head.tree(),
+                            older,
+                            repository.context(schema),
+                            schema,
+                            writer.branch().head().tree());
+            ForwardConversion conversion = new ForwardConversion(
+                            plan.result(), repository.schemas().eraOf(older))
+                    .counting(() -> progress.accept(++visited));
+            UnfitValues unfit = new UnfitValues();
+            if (lost.isEmpty() && plan.steps().rewrite() == null) {
                 result = tree;
             } else if (source == null || result == null || source.context() != tree.context()) {
-                counts.replaceAll((field, count) -> 0L);
-                result = conversion.of(tree, loss -> count(loss, 1));
+                lost.replaceAll((field, count) -> 0L);
+                rewritten.replaceAll((field, count) -> 0L);
+                result = conversion.at(tree, ConfigPath.ROOT, null, unfit.andThen(effect -> count(effect, 1)));
             } else {
-                result = new ConvertedChange(conversion, loss -> count(loss, 1), loss -> count(loss, -1))
+                result = new ConvertedChange(
+                                conversion, unfit.andThen(effect -> count(effect, 1)), effect -> count(effect, -1))
                         .of(List.of(source, tree), result)
                         .get(1);
             }
+            unfit.refuseAny(
+                    "change these values first, or give them new ones with --map " + unfit.firstField() + ":OLD=NEW");
             source = tree;
             return this;
         }
 
-        private void count(Loss loss, int sign) {
-            RemovedField field = loss.value().field();
-            String name = names.getOrDefault(field, field.toString());
-            counts.merge(name, sign * loss.count(), Long::sum);
-            List<String> paths = examples.computeIfAbsent(name, absent -> new ArrayList<>());
-            if (sign < 0) {
-                paths.remove(loss.place().toString());
-            } else if (paths.size() < EXAMPLES_MAX
-                    && !paths.contains(loss.place().toString())) {
-                paths.add(loss.place().toString());
+        private void count(Effect effect, long sign) {
+            if (effect instanceof Rewritten each) {
+                rewritten.merge(each.value().field(), sign, Long::sum);
+            } else if (effect instanceof Loss loss) {
+                RemovedField field = loss.value().field();
+                String name = plan.olderNames().getOrDefault(field, field.toString());
+                lost.merge(name, sign * loss.count(), Long::sum);
+                List<String> paths = examples.computeIfAbsent(name, absent -> new ArrayList<>());
+                if (sign < 0) {
+                    paths.remove(loss.place().toString());
+                } else if (paths.size() < EXAMPLES_MAX
+                        && !paths.contains(loss.place().toString())) {
+                    paths.add(loss.place().toString());
+                }
             }
         }
 
         String message() {
-            List<String> removed = List.copyOf(counts.keySet());
-            return removed.isEmpty() ? "migrate" : "migrate: remove " + SchemaProblems.firstOf(removed);
+            String steps = SchemaMigration.described(List.of(plan.steps()));
+            return steps.isEmpty() ? "migrate" : "migrate: " + steps;
+        }
+
+        /** Returns the body of the message. It has the counts for ever, which a diff would have to read the whole tree for. */
+        private String counts() {
+            List<String> lines = new ArrayList<>();
+            rewritten.forEach((field, count) -> lines.add(field + ": " + count + " converted"));
+            lost.forEach((field, count) -> lines.add(field + ": " + count + " dropped"));
+            return lines.isEmpty()
+                    ? ""
+                    : lines.stream()
+                            .limit(COUNTS_MAX)
+                            .collect(Collectors.joining("\n", "\n\n", lines.size() > COUNTS_MAX ? "\nand more" : ""));
         }
 
         /** Returns the update for the newest head, or throws if that would lose values which were not dropped by name. */
         BranchUpdate update() {
-            List<String> unasked = counts.keySet().stream()
-                    .filter(field -> counts.getOrDefault(field, 0L) > 0
-                            && !plan.dropped().contains(field))
+            List<String> unasked = lost.keySet().stream()
+                    .filter(field ->
+                            lost.getOrDefault(field, 0L) > 0 && !plan.dropped().contains(field))
                     .toList();
             if (!unasked.isEmpty()) {
                 throw new SchemaMismatchException("the new schema removes fields that have values: "
@@ -179,12 +226,12 @@ public final class MigrationCommit implements PreparedMigration {
                         + ". Keep the fields, or give up their values with --drop "
                         + String.join(" --drop ", unasked));
             }
-            return new BranchUpdate.Migrate(Objects.requireNonNull(result), result, schema);
+            return new BranchUpdate.Migrate(Objects.requireNonNull(result), result, schema, counts());
         }
 
         private String described(String field) {
             List<String> paths = examples.getOrDefault(field, List.of());
-            return field + " has " + counts.get(field) + (paths.isEmpty() ? "" : ", as in " + String.join(", ", paths));
+            return field + " has " + lost.get(field) + (paths.isEmpty() ? "" : ", as in " + String.join(", ", paths));
         }
     }
 }

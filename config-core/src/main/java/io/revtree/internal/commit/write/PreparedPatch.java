@@ -65,6 +65,9 @@ public final class PreparedPatch implements PreparedCommit {
     }
 
     private CommitAttempt attempt(Function<Conflict, MergeChoice> decide) {
+        writer.repository()
+                .conversions()
+                .checkSource(source, writer.branch().head().commit());
         return head -> new BranchUpdate.Change(patch.applyTo(
                 head.tree(),
                 new ForwardMerge(

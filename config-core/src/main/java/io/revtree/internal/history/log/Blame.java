@@ -129,11 +129,11 @@ public final class Blame {
         }
     }
 
-    /** Returns the node in an ancestor without the values that migrations have dropped since, so that no migration is blamed. */
+    /** Returns the node in an ancestor as the migrations since have converted it, so that no migration is blamed. */
     private @Nullable Node nodeIn(CommitObject ancestor, CommitObject newest, Tree tree) {
         Node node = repository.ancestor(ancestor, tree).find(path);
-        ForwardConversion conversion = repository.schemas().conversion(ancestor.schema(), newest.schema());
-        return node == null || conversion == null ? node : conversion.ownFields(tree, path, node);
+        ForwardConversion conversion = repository.conversions().between(ancestor.schema(), newest.schema());
+        return node == null || conversion == null ? node : conversion.ownFields(tree, path, node, effect -> {});
     }
 
     private List<CommitObject> parents(CommitObject commit) {

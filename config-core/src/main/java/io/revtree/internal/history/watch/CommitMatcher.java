@@ -2,6 +2,7 @@ package io.revtree.internal.history.watch;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
@@ -105,7 +106,8 @@ final class CommitMatcher {
                     until = SystemCalls.nanoTime() + GATHER_NANOS;
                 }
             }
-        } catch (PrunedRevisionException e) { // the commits in between were pruned before they could be delivered
+        } catch (PrunedRevisionException | SchemaMismatchException e) {
+            // The commits in between were pruned before they could be delivered, or a migration has converted values.
             gathered.addAll(positions.startGeneration(FeedEvent.State.of(head)));
         } catch (CorruptObjectException e) {
             reports.unreadable(branch, e);

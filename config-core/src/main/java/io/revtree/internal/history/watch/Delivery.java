@@ -6,6 +6,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.LimitExceededException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
@@ -50,7 +51,9 @@ final class Delivery implements Runnable {
                     return;
                 }
                 WorkMemory.run(registration.memory, () -> run(step));
-            } catch (PrunedRevisionException | LimitExceededException e) { // a state replaces the changes
+            } catch (PrunedRevisionException
+                    | LimitExceededException
+                    | SchemaMismatchException e) { // a state replaces the changes
                 positions.restart(registration);
             } catch (RevisionNotFoundException e) { // the branch was deleted, and may be created again
                 feed.retryLater(registration, e);
@@ -85,9 +88,19 @@ final class Delivery implements Runnable {
         CommitObject after = findCommit(id);
         CommitObject known = positions.newest().commit();
         boolean isUsable = after != null
+                && !isConverted(after, newest)
                 && commits.isFirstParentAncestor(after, newest.commit())
                 && (after.sequence() > known.sequence() || commits.isFirstParentAncestor(after, known));
         positions.setStart(registration, isUsable ? after : null, FeedEvent.State.of(newest));
+    }
+
+    /** Returns whether the values of a commit have other types than a listener of the newest one expects. */
+    private boolean isConverted(CommitObject commit, BranchHead newest) {
+        return repository.reading(
+                commit,
+                () -> repository
+                        .conversions()
+                        .rewrites(commit.schema(), newest.commit().schema()));
     }
 
     private @Nullable CommitObject findCommit(BlobId id) {

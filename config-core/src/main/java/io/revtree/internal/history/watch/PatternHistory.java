@@ -3,6 +3,7 @@ package io.revtree.internal.history.watch;
 import io.revtree.ConfigChange;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.ChangeSieve;
+import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -37,13 +38,23 @@ public final class PatternHistory {
                 .map(Objects::requireNonNull);
     }
 
+    private Tree treeBefore(CommitObject parent, CommitObject commit, Tree after) {
+        Tree stored = repository.ancestor(parent, after);
+        Conversions conversions = repository.conversions();
+        return repository.reading(
+                parent,
+                () -> conversions.rewrites(parent.schema(), commit.schema())
+                        ? conversions.converted(stored, parent.schema(), after, commit.schema())
+                        : stored);
+    }
+
     private @Nullable FeedEvent event(CommitObject commit) {
         CommitObject parent = repository.commits().parent(commit);
         if (parent == null && commit.sequence() > 0) {
             return null; // nothing before it is kept, so its changes are not known
         }
         Tree after = repository.tree(commit);
-        Tree before = parent == null ? after.emptied() : repository.ancestor(parent, after);
+        Tree before = parent == null ? after.emptied() : treeBefore(parent, commit, after);
         List<ConfigChange> changes = repository.reading(commit, () -> WatchedPatterns.changes(pattern, before, after));
         if (changes.isEmpty()) {
             return null;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +103,21 @@ public final class CombinedSchemas {
         SecretComparison.checkMadeOf(made, ours, theirs);
         TreeSchema whole = withRuleDeclarationsOf(withRuleDeclarationsOf(made, ours), theirs);
         return whole.withMigrations(migrationsFor(ours, whole).joinedWith(migrationsFor(theirs, whole)));
+    }
+
+    /**
+     * Returns the older schema as a rewrite leaves it: with the newer types, its own options at their new places, and the newer secrets among the
+     * fields that have no older values. The newer schema is an ordinary upgrade of that.
+     */
+    static TreeSchema rewritten(TreeSchema older, TreeSchema newer, FieldPairing pairing) {
+        OwnerOptions carried =
+                older.options.canonical(older.types).carriedBy(older.types, newer.types, pairing::successorsOf);
+        Set<String> filled =
+                pairing.allLinks().map(link -> link.target().getFullName()).collect(Collectors.toSet());
+        for (String secret : newer.secretFields()) {
+            carried = filled.contains(secret) ? carried : carried.withSecret(secret, true);
+        }
+        return withRuleDeclarationsOf(with(newer, carried), older);
     }
 
     private static TreeSchema withMigrationsOf(TreeSchema schema, TreeSchema stored) {

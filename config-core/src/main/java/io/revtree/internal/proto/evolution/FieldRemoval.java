@@ -7,11 +7,13 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.MigrationLog;
+import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,10 +35,17 @@ public final class FieldRemoval {
         return without(older, log.declaredIn(older.types).values()).withMigrations(log);
     }
 
-    /** Returns whether the migrations of a newer schema remove a child field of an older one. */
+    /** Returns whether a newer schema lacks a child field of an older one. */
     public static boolean removesChildren(TreeSchema older, TreeSchema newer) {
-        MigrationLog log = newer.migrations().carried(newer.types, older.types);
-        return !Collections.disjoint(log.declaredIn(older.types).values(), older.types.childFields());
+        return lacksChildren(older.root(), newer.root(), new HashSet<>());
+    }
+
+    private static boolean lacksChildren(NodeType older, NodeType newer, Set<List<NodeType>> visited) {
+        return visited.add(List.of(older, newer))
+                && older.children().stream().anyMatch(child -> {
+                    ChildField same = newer.child(child.number());
+                    return same == null || lacksChildren(child.type(), same.type(), visited);
+                });
     }
 
     /** Returns a schema without some of its fields. */

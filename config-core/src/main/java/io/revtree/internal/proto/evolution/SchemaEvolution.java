@@ -1,22 +1,20 @@
 package io.revtree.internal.proto.evolution;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaChange;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerOption;
 import io.revtree.internal.proto.option.OwnerOptions;
+import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The conditions under which one version of a schema follows another, and the changes between the two. */
 public final class SchemaEvolution {
-
-    private static final int DROPS_SHOWN_MAX = 12;
 
     private SchemaEvolution() {}
 
@@ -41,39 +39,24 @@ public final class SchemaEvolution {
      *     something, or if the secrets of one do not fit the other, with a list of all
      */
     public static void checkReplaces(TreeSchema schema, TreeSchema older) {
-        checkMeansTheSame(schema, older);
-        checkKeepsNumbers(schema, older);
+        checkFollows(schema, older, () -> SchemaMigration.remedy(older, schema));
+    }
+
+    /** @param remedy returns the end of a refusal that a migration could avoid */
+    static void checkFollows(TreeSchema schema, TreeSchema older, Supplier<String> remedy) {
+        List<String> differences = TreeSchema.differences(older, schema, "the new schema");
+        if (!differences.isEmpty()) {
+            throw new SchemaMismatchException(
+                    "the new schema contradicts that of the tree: " + String.join("; ", differences) + remedy.get());
+        }
+        refuseMoved(MovedNames.between(older, schema), remedy);
         older.migrations().carried(older.types, schema.types).checkUnusedIn(schema.types);
         if (!schema.extendsOrEquals(older)) {
             throw new SchemaMismatchException("the new schema lacks fields or enum values of the stored schema: "
-                    + schema.lacks(older) + "; put them back with the same numbers, " + removal(schema, older));
+                    + schema.lacks(older) + "; put them back with the same numbers" + remedy.get());
         }
         if (schema.hasSecrets() || older.hasSecrets()) {
             SecretComparison.checkUpgrade(older, CombinedSchemas.upgraded(older, schema));
-        }
-    }
-
-    private static String removal(TreeSchema schema, TreeSchema older) {
-        Set<FieldDescriptor> missing = MissingFields.between(older, schema).missing;
-        return missing.isEmpty()
-                ? "since enum values can be renamed but not deleted"
-                : missing.stream()
-                        .map(field -> " --drop " + field.getFullName())
-                        .limit(DROPS_SHOWN_MAX)
-                        .collect(Collectors.joining(
-                                "",
-                                "or remove the fields and their values with revtree migrate --schema FILE",
-                                missing.size() > DROPS_SHOWN_MAX ? " ..." : ""));
-    }
-
-    /** Throws {@link SchemaMismatchException} if a new schema gives stored values another meaning. */
-    static void checkMeansTheSame(TreeSchema schema, TreeSchema older) {
-        List<String> differences = TreeSchema.differences(older, schema, "the new schema");
-        if (!differences.isEmpty()) {
-            throw new SchemaMismatchException("the new schema contradicts that of the tree: "
-                    + String.join("; ", differences)
-                    + ". A field keeps its type and its key; add a new field, copy the values, and then remove the old one with"
-                    + " revtree migrate");
         }
     }
 
@@ -83,7 +66,7 @@ public final class SchemaEvolution {
      * @throws SchemaMismatchException if a name has moved, with a list of all
      */
     public static void checkKeepsNumbers(TreeSchema schema, TreeSchema older) {
-        refuseMoved(MovedNames.between(older, schema));
+        refuseMoved(MovedNames.between(older, schema), () -> "");
     }
 
     /**
@@ -93,14 +76,15 @@ public final class SchemaEvolution {
     public static void checkKeepsNumbers(TreeSchema schema, TreeSchema side, TreeSchema base, TreeSchema other) {
         List<String> moved = MovedNames.between(side, schema);
         moved.removeAll(MovedNames.between(base, other));
-        refuseMoved(moved);
+        refuseMoved(moved, () -> "");
     }
 
-    private static void refuseMoved(List<String> moved) {
+    private static void refuseMoved(List<String> moved, Supplier<String> remedy) {
         if (!moved.isEmpty()) {
             throw new SchemaMismatchException(
                     "stored values would get another meaning: " + SchemaProblems.firstOf(moved)
-                            + "; keep the numbers and give new names new numbers, or free a name first by a version that renames it");
+                            + "; keep the numbers and give new names new numbers, or free a name first by a version that renames it"
+                            + remedy.get());
         }
     }
 
@@ -123,6 +107,10 @@ public final class SchemaEvolution {
                 .only(OwnerOption.SECRET)
                 .lostIn(schema.types, other.types)
                 .forEach(mark -> changes.add(new SchemaChange("- " + mark, true)));
+        other.migrations().beyond(schema.migrations()).stream()
+                .flatMap(migration -> Stream.ofNullable(migration.rewrite()))
+                .flatMap(Steps::lines)
+                .forEach(line -> changes.add(new SchemaChange(line, false)));
         return SchemaChanges.between(schema, other, changes);
     }
 

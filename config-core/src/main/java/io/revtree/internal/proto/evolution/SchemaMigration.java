@@ -2,66 +2,178 @@ package io.revtree.internal.proto.evolution;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.SecretChanges;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
-import io.revtree.internal.proto.json.Misspelling;
+import io.revtree.internal.proto.option.SecretMarks;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.RemovedField;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a migration that concerns the schema: the removal of fields, and then an ordinary upgrade.
+ * The part of a migration that concerns the schema: the removal and conversion of fields, and then an ordinary upgrade.
  *
  * @param result the schema that the branch gets
- * @param removed the fields that it lacks, under their names in the older schema
- * @param dropped the full names of those whose values may be lost
+ * @param steps its new entry in the log, which is empty for an ordinary upgrade
+ * @param dropped the full names of the removed fields whose values may be lost
+ * @param olderNames the full names of the removed fields in the older schema, by the fields as the result has freed them
  */
-public record SchemaMigration(TreeSchema result, List<RemovedField> removed, List<String> dropped) {
+public record SchemaMigration(
+        TreeSchema result, MigrationLog.Entry steps, List<String> dropped, Map<RemovedField, String> olderNames) {
+
+    private static final int DROPS_SHOWN_MAX = 12;
 
     /**
      * Plans the step from a stored schema to a newer one.
      *
-     * @param drops the names of fields whose values may be lost, with or without their packages
-     * @throws SchemaMismatchException if the newer schema does more than a migration can, or a name is not that of a removed field
+     * @throws SchemaMismatchException if the newer schema does more than a migration can, or the request does not fit the two
      */
-    public static SchemaMigration of(TreeSchema older, TreeSchema newer, Collection<String> drops) {
-        MissingFields fields = MissingFields.between(older, newer);
-        Set<FieldDescriptor> named = new LinkedHashSet<>();
-        drops.forEach(name -> named.addAll(droppedBy(name, older, fields)));
-        SchemaEvolution.checkMeansTheSame(newer, older);
-        refuseSplit(fields);
-        // A field that only has another number would look like one that is removed.
-        SchemaEvolution.checkKeepsNumbers(newer, FieldRemoval.without(older, named));
+    public static SchemaMigration of(TreeSchema older, TreeSchema given, MigrationRequest request) {
+        // 1. Find the new place of each field.
+        TreeSchema newer = CombinedSchemas.withAnyTypesOf(given, older);
+        Set<String> names = given.types.byName().keySet();
+        FieldPairing plain = new FieldPairing(older, newer, names, Set.of(), Map.of());
+        Set<FieldDescriptor> drops = new LinkedHashSet<>();
+        request.drops()
+                .forEach(
+                        name -> Stream.ofNullable(droppedBy(name, older, plain)).forEach(drops::add));
+        FieldPairing pairing = new FieldPairing(older, newer, names, drops, moves(request, drops, plain));
+        refuseSplit(pairing);
+        RewritePlan plan = new RewritePlan(older, newer, pairing, mappings(request, pairing));
 
-        TreeSchema rest = FieldRemoval.without(older, fields.missing);
-        List<GenericDescriptor> secrets = SecretComparison.holdersLacked(older, rest, false);
-        List<RemovedField> removed = fields.missing.stream()
-                .map(field -> new RemovedField(
-                        field.getContainingType().getFullName(),
-                        field.getNumber(),
-                        field.getName(),
-                        secrets.contains(field)))
-                .toList();
-        if (!removed.isEmpty()) {
-            rest = rest.withMigrations(older.migrations().with(removed));
+        // 2. Write the log.
+        Predicate<FieldDescriptor> isSecret = SecretComparison.canHoldSecrets(older);
+        Set<FieldDescriptor> moved = pairing.allLinks()
+                .filter(link -> !link.keepsNumber())
+                .flatMap(link -> link.from().stream())
+                .collect(Collectors.toSet());
+        BiFunction<Descriptor, FieldDescriptor, RemovedField> freedIn = (type, field) -> new RemovedField(
+                type.getFullName(), field.getNumber(), field.getName(), isSecret.test(field), moved.contains(field));
+        Map<RemovedField, String> olderNames = new HashMap<>();
+        pairing.links
+                .keySet()
+                .forEach(types -> pairing.vacated(types)
+                        .forEach(field -> olderNames.put(freedIn.apply(types.newer(), field), field.getFullName())));
+        MigrationLog.Entry steps = new MigrationLog.Entry(
+                pairing.removed.stream()
+                        .map(field -> freedIn.apply(field.getContainingType(), field))
+                        .toList(),
+                plan.rewrite());
+
+        // 3. Make the older schema an ordinary predecessor of the newer one, and upgrade it.
+        TreeSchema rest = older;
+        if (steps.rewrite() != null) {
+            rest = CombinedSchemas.rewritten(older, newer, pairing)
+                    .withMigrations(
+                            older.migrations().with(steps, concat(carried(older, pairing), olderNames.keySet())));
+        } else if (!steps.removed().isEmpty()) {
+            rest = FieldRemoval.without(older, pairing.removed)
+                    .withMigrations(older.migrations()
+                            .with(steps, concat(older.migrations().freed(), steps.removed())));
         }
-        SchemaEvolution.checkReplaces(newer, rest);
-        TreeSchema result = CombinedSchemas.upgraded(rest, newer);
+        SchemaEvolution.checkFollows(given, rest, () -> "");
+        TreeSchema result = CombinedSchemas.upgraded(rest, given);
         refuseResealing(rest, result);
-        return new SchemaMigration(
-                result,
-                removed,
-                named.stream().map(FieldDescriptor::getFullName).toList());
+        plan.checkSecrets(result);
+        return new SchemaMigration(result, steps, FieldNames.fullNames(drops), olderNames);
+    }
+
+    /** Returns the end of the refusal of an upgrade: the migration that would store the newer schema, or why there is none. */
+    static String remedy(TreeSchema older, TreeSchema newer) {
+        try {
+            List<RemovedField> removed =
+                    of(older, newer, MigrationRequest.NONE).steps.removed();
+            String root = newer.root().fullName();
+            return "; to convert or remove the values, run revtree migrate --schema FILE"
+                    + (root.equals(older.root().fullName()) ? "" : " --root " + root)
+                    + removed.stream()
+                            .limit(DROPS_SHOWN_MAX)
+                            .map(field -> " --drop " + field)
+                            .collect(Collectors.joining())
+                    + (removed.size() > DROPS_SHOWN_MAX ? " ..." : "");
+        } catch (SchemaMismatchException e) {
+            return "; revtree migrate --schema FILE converts values, but here " + e.getMessage();
+        }
+    }
+
+    private static List<FieldDescriptor> fieldsOf(FieldPairing pairing) {
+        return pairing.links.keySet().stream()
+                .flatMap(types -> types.older().getFields().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Map<List<FieldDescriptor>, String> moves(
+            MigrationRequest request, Set<FieldDescriptor> drops, FieldPairing plain) {
+        // The sub-messages of a field that moves are not paired without the move.
+        Set<FieldDescriptor> fields = new LinkedHashSet<>(fieldsOf(plain));
+        fields.addAll(SecretMarks.below(plain.removed));
+        Map<List<FieldDescriptor>, String> moves = new TreeMap<>(
+                Comparator.comparing(path -> FieldNames.fullNames(path).toString()));
+        for (MigrationRequest.Move move : request.moves()) {
+            List<FieldDescriptor> path = FieldNames.findPath(move.field(), fields);
+            String other = moves.put(path, move.place());
+            if ((other != null && !other.equals(move.place())) || (path.size() == 1 && drops.contains(path.get(0)))) {
+                throw new SchemaMismatchException(move.field() + " is moved twice, or moved and dropped; name it once");
+            }
+        }
+        return moves;
+    }
+
+    private static Map<FieldDescriptor, Map<String, String>> mappings(MigrationRequest request, FieldPairing pairing) {
+        List<FieldDescriptor> fields = Stream.concat(
+                        fieldsOf(pairing).stream(), pairing.allLinks().map(FieldPairing.Link::source))
+                .distinct()
+                .toList();
+        Map<FieldDescriptor, Map<String, String>> byField = new HashMap<>();
+        for (MigrationRequest.Mapping mapping : request.mappings()) {
+            List<FieldDescriptor> path = FieldNames.findPath(mapping.field(), fields);
+            FieldDescriptor field = path.get(path.size() - 1);
+            if (pairing.successorsOf(field).isEmpty()) {
+                throw new SchemaMismatchException("the values of " + field.getFullName()
+                        + " are mapped, but the new schema has no field for them; name one with --move");
+            }
+            String other =
+                    byField.computeIfAbsent(field, absent -> new TreeMap<>()).put(mapping.from(), mapping.to());
+            if (other != null && !other.equals(mapping.to())) {
+                throw new SchemaMismatchException(
+                        "'" + mapping.from() + "' of " + mapping.field() + " is mapped twice; give it one new value");
+            }
+        }
+        return byField;
+    }
+
+    /** Returns the numbers that earlier migrations have freed, under the new names of their messages. */
+    private static List<RemovedField> carried(TreeSchema older, FieldPairing pairing) {
+        Map<String, Set<Descriptor>> successors = new HashMap<>();
+        pairing.links
+                .keySet()
+                .forEach(types -> successors
+                        .computeIfAbsent(types.older().getFullName(), name -> new HashSet<>())
+                        .add(types.newer()));
+        return older.migrations().freed().stream()
+                .flatMap(field -> field.in(successors))
+                .toList();
+    }
+
+    private static List<RemovedField> concat(Collection<RemovedField> first, Collection<RemovedField> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /**
@@ -71,13 +183,7 @@ public record SchemaMigration(TreeSchema result, List<RemovedField> removed, Lis
      */
     public static void checkMerges(TreeSchema base, TreeSchema older, TreeSchema newer) {
         MigrationLog log = newer.migrations();
-        if (!log.includes(older.migrations())) {
-            throw new SchemaMismatchException(
-                    "the two sides have different migrations, which do not merge: one has removed "
-                            + names(older.migrations().beyond(log)) + ", the other "
-                            + names(log.beyond(older.migrations()))
-                            + "; create a new branch from one side, and cherry-pick the other commits into it");
-        }
+        checkIncludes(newer, older);
         Map<String, Set<Descriptor>> inBase = newer.types.successorsIn(base.types);
         Map<String, Set<Descriptor>> inOlder = newer.types.successorsIn(older.types);
         for (RemovedField removed : log.freed()) {
@@ -101,63 +207,56 @@ public record SchemaMigration(TreeSchema result, List<RemovedField> removed, Lis
                 .filter(Objects::nonNull);
     }
 
-    private static String names(List<RemovedField> fields) {
-        return SchemaProblems.firstOf(
-                fields.stream().map(RemovedField::toString).toList());
+    /** Throws {@link SchemaMismatchException} unless the newer schema has all migrations of the older one. */
+    public static void checkIncludes(TreeSchema newer, TreeSchema older) {
+        if (!newer.migrations().includes(older.migrations())) {
+            throw new SchemaMismatchException("the two sides have different migrations, which do not merge: ("
+                    + described(older.migrations().beyond(newer.migrations())) + ") and ("
+                    + described(newer.migrations().beyond(older.migrations()))
+                    + "); create a new branch from one side, and cherry-pick or repeat the other commits there");
+        }
     }
 
-    /** Returns the field with a name; none if an earlier migration has removed it, so that a script can be run again. */
-    private static List<FieldDescriptor> droppedBy(String name, TreeSchema older, MissingFields fields) {
-        List<FieldDescriptor> missing = withName(name, fields.missing);
-        if (missing.size() > 1) {
-            throw new SchemaMismatchException(name + " can mean "
-                    + SchemaProblems.firstOf(
-                            missing.stream().map(FieldDescriptor::getFullName).toList())
-                    + "; give the full name");
-        }
+    /** Returns a few words for the first steps of some migrations. */
+    public static String described(List<MigrationLog.Entry> migrations) {
+        return SchemaProblems.firstOf(
+                migrations.stream().flatMap(MigrationLog.Entry::described).toList());
+    }
+
+    /** Returns the field with a name; null if an earlier migration has removed it, so that a script can be run again. */
+    private static @Nullable FieldDescriptor droppedBy(String name, TreeSchema older, FieldPairing plain) {
+        List<FieldDescriptor> missing = plain.links.keySet().stream()
+                .flatMap(types -> types.older().getFields().stream()
+                        .filter(field -> types.newer().findFieldByNumber(field.getNumber()) == null))
+                .distinct()
+                .toList();
+        FieldDescriptor found = FieldNames.find(name, missing);
         boolean isDone = older.migrations().migrations().stream()
-                .flatMap(List::stream)
-                .anyMatch(field -> isCalled(field.toString(), name));
-        if (!missing.isEmpty() || isDone) {
-            return missing;
+                .flatMap(entry -> entry.removed().stream())
+                .anyMatch(field -> FieldNames.isCalled(field.toString(), name));
+        if (found != null || isDone) {
+            return found;
         }
-        List<FieldDescriptor> present = withName(name, fields.present);
-        if (!present.isEmpty()) {
+        FieldDescriptor present = FieldNames.find(name, fieldsOf(plain));
+        if (present != null) {
             throw new SchemaMismatchException(
                     "%s cannot be dropped, since the new schema still has a field with its number, %s;"
-                                    .formatted(
-                                            present.get(0).getFullName(),
-                                            present.get(0).getNumber())
+                                    .formatted(present.getFullName(), present.getNumber())
                             + " delete that field there, or give it an unused number if it is a new one");
         }
-        List<String> all =
-                fields.missing.stream().map(FieldDescriptor::getFullName).toList();
-        String near = Misspelling.nearest(name, all);
         throw new SchemaMismatchException(name + " is not a field that the new schema removes; "
-                + (near != null
-                        ? "did you mean " + near + "?"
-                        : all.isEmpty() ? "it removes none" : "it removes " + SchemaProblems.firstOf(all)));
+                + Objects.requireNonNullElse(
+                        FieldNames.suggestion(name, missing),
+                        missing.isEmpty()
+                                ? "it removes none"
+                                : "it removes " + SchemaProblems.firstOf(FieldNames.fullNames(missing))));
     }
 
-    private static List<FieldDescriptor> withName(String name, Set<FieldDescriptor> fields) {
-        List<FieldDescriptor> exact = fields.stream()
-                .filter(field -> field.getFullName().equals(name))
-                .toList();
-        return exact.isEmpty()
-                ? fields.stream()
-                        .filter(field -> isCalled(field.getFullName(), name))
-                        .toList()
-                : exact;
-    }
-
-    private static boolean isCalled(String fullName, String name) {
-        return fullName.equals(name) || fullName.endsWith("." + name);
-    }
-
-    private static void refuseSplit(MissingFields fields) {
-        List<String> split = fields.missing.stream()
-                .filter(fields.present::contains)
-                .map(FieldDescriptor::getFullName)
+    private static void refuseSplit(FieldPairing pairing) {
+        List<String> split = pairing.allLinks()
+                .filter(link -> link.from().size() == 1 && pairing.removed.contains(link.source()))
+                .map(link -> link.source().getFullName())
+                .distinct()
                 .toList();
         if (!split.isEmpty()) {
             throw new SchemaMismatchException(

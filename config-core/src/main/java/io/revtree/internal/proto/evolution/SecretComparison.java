@@ -95,6 +95,22 @@ public final class SecretComparison {
         return lacked;
     }
 
+    /** Returns the test for the fields whose values are secrets, or can hold some. It goes by full names. */
+    static Predicate<FieldDescriptor> canHoldSecrets(TreeSchema schema) {
+        if (!schema.hasSecrets()) {
+            return field -> false;
+        }
+        List<FieldDescriptor> marks = marks(schema, schema);
+        Set<String> holders = SecretMarks.holders(schema.types, marks);
+        Predicate<FieldDescriptor> isSealed = sealedBy(marks);
+        return given -> {
+            FieldDescriptor field = Objects.requireNonNullElse(schema.types.field(given.getFullName()), given);
+            return isSealed.test(field)
+                    || (SchemaTypes.isMessage(field)
+                            && holders.contains(field.getMessageType().getFullName()));
+        };
+    }
+
     /** Returns the fields of a schema that it marks, or that another version marks. */
     private static List<FieldDescriptor> marks(TreeSchema schema, TreeSchema version) {
         return version.options

@@ -78,7 +78,10 @@ public enum OwnerOption {
             FieldDescriptor list = (FieldDescriptor) to.apply(from);
             FieldDescriptor same = key == null || list == null || list.getJavaType() != FieldDescriptor.JavaType.MESSAGE
                     ? null
-                    : list.getMessageType().findFieldByNumber(key.getNumber());
+                    : to.apply(key) instanceof FieldDescriptor moved
+                                    && moved.getContainingType() == list.getMessageType()
+                            ? moved
+                            : list.getMessageType().findFieldByNumber(key.getNumber());
             return same == null ? OFF : same.getName();
         }
     },

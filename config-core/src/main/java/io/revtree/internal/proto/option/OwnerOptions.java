@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -264,14 +265,45 @@ public final class OwnerOptions {
         return List.copyOf(lost);
     }
 
-    /** A rule or a secret goes to every type that reads the values of its own; any other option goes to the first. */
+    /**
+     * Returns the set options in the names of a version whose fields are not paired by number.
+     *
+     * @param paired returns the new versions of a message, a field or a oneof
+     */
+    public OwnerOptions carriedBy(
+            SchemaTypes from, SchemaTypes to, Function<GenericDescriptor, Set<GenericDescriptor>> paired) {
+        UnaryOperator<@Nullable GenericDescriptor> byNumber = from.counterpartsIn(to);
+        // Only the pairing knows the messages that a tree can hold.
+        UnaryOperator<@Nullable GenericDescriptor> first = older -> older == null
+                        || (older instanceof FieldDescriptor field && field.isExtension())
+                        || paired.apply(SchemaTypes.owner(older)).isEmpty()
+                ? byNumber.apply(older)
+                : paired.apply(older).stream().findFirst().orElse(null);
+        return carried(from, to, first, older -> paired.apply(older).stream(), lost -> {});
+    }
+
     private OwnerOptions carried(SchemaTypes from, SchemaTypes to, Consumer<Slot> lost) {
         if (values.isEmpty()) {
             return this;
         }
-        Map<Slot, String> carried = new HashMap<>();
-        UnaryOperator<@Nullable GenericDescriptor> counterparts = from.counterpartsIn(to);
         Map<String, Set<Descriptor>> successors = from.successorsIn(to);
+        return carried(
+                from,
+                to,
+                from.counterpartsIn(to),
+                here -> successors.getOrDefault(SchemaTypes.owner(here).getFullName(), Set.of()).stream()
+                        .<@Nullable GenericDescriptor>map(type -> SchemaTypes.within(type, here)),
+                lost);
+    }
+
+    /** A rule or a secret goes to every type that reads the values of its own; any other option goes to the first. */
+    private OwnerOptions carried(
+            SchemaTypes from,
+            SchemaTypes to,
+            UnaryOperator<@Nullable GenericDescriptor> counterparts,
+            Function<GenericDescriptor, Stream<? extends @Nullable GenericDescriptor>> successors,
+            Consumer<Slot> lost) {
+        Map<Slot, String> carried = new HashMap<>();
         set().values.forEach((place, value) -> {
             OwnerOption option = place.option();
             GenericDescriptor here = place.in(from);
@@ -281,9 +313,7 @@ public final class OwnerOptions {
             List<@Nullable GenericDescriptor> targets = new ArrayList<>();
             targets.add(counterparts.apply(here));
             if (option.isRule() || option == OwnerOption.SECRET) {
-                successors
-                        .getOrDefault(SchemaTypes.owner(here).getFullName(), Set.of())
-                        .forEach(type -> targets.add(SchemaTypes.within(type, here)));
+                successors.apply(here).forEach(targets::add);
             }
             String renamed = option.carried(value, here, from, counterparts);
             for (GenericDescriptor there : targets) {

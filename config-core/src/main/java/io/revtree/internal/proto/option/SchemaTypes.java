@@ -110,6 +110,7 @@ public record SchemaTypes(
     public UnaryOperator<@Nullable GenericDescriptor> counterpartsIn(SchemaTypes other) {
         Map<String, Descriptor> same = new HashMap<>(other.byName);
         same.keySet().retainAll(byName.keySet());
+        same.putIfAbsent(root.getFullName(), other.root); // a migration can rename it
         Deque<Descriptor> open = new ArrayDeque<>(
                 same.keySet().stream().sorted().map(byName::get).toList());
         while (!open.isEmpty()) {
@@ -139,7 +140,7 @@ public record SchemaTypes(
      */
     public Map<String, Set<Descriptor>> successorsIn(SchemaTypes other) {
         Map<String, Set<Descriptor>> successors = new TreeMap<>();
-        new SchemaWalk() {
+        SchemaWalk walk = new SchemaWalk() {
             // Two successors can have one name, if a type for an Any is hidden by an imported one.
             @Override
             protected boolean isFirstVisit(GenericDescriptor type, GenericDescriptor there) {
@@ -148,7 +149,11 @@ public record SchemaTypes(
                                 .computeIfAbsent(type.getFullName(), name -> new LinkedHashSet<>())
                                 .add(message);
             }
-        }.walkByName(byName, other.byName);
+        };
+        walk.walkByName(byName, other.byName);
+        if (!root.getFullName().equals(other.root.getFullName())) {
+            walk.walk(root, other.root);
+        }
         return successors;
     }
 

@@ -107,6 +107,15 @@ public final class ChildField {
         return type;
     }
 
+    /** Returns the form and the key, for people. */
+    public String described() {
+        return switch (form) {
+            case SINGLE -> "a single child";
+            case KEYED -> "a container by key " + key;
+            case LISTED -> "a container by position";
+        };
+    }
+
     /** Returns the full name of the field. */
     @Override
     public String toString() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +66,13 @@ public record Declarations(
      * Returns the children that an older version of some files declares and a newer one does not. Fields are matched by
      * number, so that they and their keys can have new names.
      */
-    static Declarations missingChildren(FileDescriptorSet older, FileDescriptorSet newer) {
+    static Declarations missingChildren(
+            FileDescriptorSet older, FileDescriptorSet newer, UnaryOperator<String> renamed) {
         Map<String, DescriptorProto> before = SchemaFiles.messages(older);
         Map<String, DescriptorProto> after = SchemaFiles.messages(newer);
         Map<String, List<String>> children = new HashMap<>();
-        before.forEach((name, message) -> {
+        before.forEach((old, message) -> {
+            String name = after.containsKey(old) ? old : renamed.apply(old);
             DescriptorProto now = after.get(name);
             for (FieldDescriptorProto field : message.getFieldList()) {
                 FieldDescriptorProto same = now == null ? null : field(now, field.getNumber());

@@ -1,12 +1,16 @@
 package io.revtree.internal.proto.schema;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.CorruptObjectException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.UnreadableTreeException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.SchemaTypes;
+import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
+import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.wire.ByteReader;
 import io.revtree.internal.proto.wire.ByteWriter;
 import java.util.ArrayList;
@@ -17,14 +21,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The migrations that have led to a schema. They are a part of it, so that no prune loses them; see docs/format.md, 2.7.
  *
- * @param migrations the fields that each has removed, oldest first, under their names at that time
- * @param freed the same fields under the present names of their messages. Their numbers are never used again
+ * <p>A <b>rewrite</b> is the part of a migration that converts values. Unlike a removal, it gives bytes another meaning, so it begins a new
+ * <b>era</b>: a state must pass each later rewrite exactly once before it is read by the types of a later era.
+ *
+ * @param migrations oldest first
+ * @param freed the fields that they have removed or moved, under the present names of their messages. Their numbers are never used again
  */
-public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedField> freed) {
+public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
 
     /** The required feature of a schema with migrations. */
     public static final String FEATURE = "migrations";
@@ -34,9 +42,41 @@ public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedFiel
     /** The kind of a step that removes a field. */
     private static final int REMOVAL = 1;
 
+    /** The kind of the step that converts values. */
+    private static final int REWRITE = 2;
+
+    private static final int IS_SECRET = 1;
+    private static final int IS_MOVED = 2;
+
+    /**
+     * One migration.
+     *
+     * @param removed the fields that it has removed, under their names at that time
+     * @param rewrite null if it has only removed fields
+     */
+    public record Entry(
+            List<RemovedField> removed, @Nullable Rewrite rewrite) {
+
+        public Entry {
+            removed = sorted(removed);
+        }
+
+        /** Returns a few words for each step. */
+        public Stream<String> described() {
+            List<String> converted = Stream.ofNullable(rewrite)
+                    .flatMap(Steps::of)
+                    .map(step -> "convert " + step.getField())
+                    .distinct()
+                    .toList();
+            return Stream.concat(
+                    rewrite != null && converted.isEmpty() ? Stream.of("rename types") : converted.stream(),
+                    removed.stream().map(field -> "remove " + field));
+        }
+    }
+
     /** Sorts the fields, so that equal logs have equal bytes. */
     public MigrationLog {
-        migrations = migrations.stream().map(MigrationLog::sorted).toList();
+        migrations = List.copyOf(migrations);
         freed = sorted(freed);
     }
 
@@ -56,21 +96,32 @@ public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedFiel
         return count <= migrations.size() && migrations.subList(0, count).equals(other.migrations);
     }
 
-    /** Returns the fields of the migrations that follow the common beginning of both logs. */
-    public List<RemovedField> beyond(MigrationLog other) {
+    /** Returns the migrations that follow the common beginning of both logs. */
+    public List<Entry> beyond(MigrationLog other) {
         int common = 0;
         while (common < Math.min(migrations.size(), other.migrations.size())
                 && migrations.get(common).equals(other.migrations.get(common))) {
             common++;
         }
-        return migrations.stream().skip(common).flatMap(List::stream).toList();
+        return migrations.subList(common, migrations.size());
     }
 
-    /** Returns this log with one more migration. */
-    public MigrationLog with(List<RemovedField> removed) {
+    /** Returns the rewrites, oldest first. */
+    public List<Rewrite> rewrites() {
+        return migrations.stream()
+                .flatMap(entry -> Stream.ofNullable(entry.rewrite))
+                .toList();
+    }
+
+    /** Returns the number of rewrites. */
+    public int era() {
+        return migrations.isEmpty() ? 0 : rewrites().size();
+    }
+
+    /** Returns this log with one more migration, and with all numbers that are freed then. */
+    public MigrationLog with(Entry migration, List<RemovedField> allFreed) {
         return new MigrationLog(
-                Stream.concat(migrations.stream(), Stream.of(removed)).toList(),
-                Stream.concat(freed.stream(), removed.stream()).toList());
+                Stream.concat(migrations.stream(), Stream.of(migration)).toList(), allFreed);
     }
 
     /** Returns this log with the freed numbers that another one has for the same migrations. */
@@ -92,8 +143,28 @@ public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedFiel
 
     /** Returns whether a number of a message is freed. */
     boolean frees(Descriptor type, int number) {
+        return freedAt(type, number).findAny().isPresent();
+    }
+
+    /** Returns whether the values under a number of a message have gone to another field. */
+    boolean hasMoved(Descriptor type, int number) {
+        return freedAt(type, number).anyMatch(RemovedField::isMoved);
+    }
+
+    private Stream<RemovedField> freedAt(Descriptor type, int number) {
         return freed.stream()
-                .anyMatch(field -> field.number() == number && field.message().equals(type.getFullName()));
+                .filter(field -> field.number() == number && field.message().equals(type.getFullName()));
+    }
+
+    /** Returns whether a rewrite has taken the number from an enum value with that name and number. */
+    boolean hasRetired(EnumValueDescriptor value) {
+        EnumValue old = EnumValue.newBuilder()
+                .setName(value.getName())
+                .setNumber(value.getNumber())
+                .build();
+        return rewrites().stream()
+                .flatMap(Steps::of)
+                .anyMatch(step -> step.getFrom().getValuesList().contains(old) && !Steps.keeps(step, old));
     }
 
     /** Returns the declarations that have freed numbers in some types with the names of this log. */
@@ -117,16 +188,19 @@ public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedFiel
                         + (field.getName().equals(removed.name()) ? "" : " (was " + removed.name() + ")")));
         if (!uses.isEmpty()) {
             throw new SchemaMismatchException("the schema has " + SchemaProblems.firstOf(uses)
-                    + ", but a migration has removed the field with that number, and old commits have its values;"
+                    + ", but a migration has freed that number, and old commits have its values;"
                     + " delete the field, or give it an unused number");
         }
     }
 
     byte[] encode() {
         ByteWriter out = new ByteWriter().uvarint(migrations.size());
-        for (List<RemovedField> steps : migrations) {
-            out.uvarint(steps.size());
-            steps.forEach(field -> write(field, out.u8(REMOVAL)));
+        for (Entry migration : migrations) {
+            out.uvarint(migration.removed.size() + (migration.rewrite == null ? 0L : 1L));
+            migration.removed.forEach(field -> write(field, out.u8(REMOVAL)));
+            if (migration.rewrite != null) {
+                out.u8(REWRITE).bytes(migration.rewrite.toByteArray());
+            }
         }
         out.uvarint(freed.size());
         freed.forEach(field -> write(field, out));
@@ -134,7 +208,10 @@ public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedFiel
     }
 
     private static void write(RemovedField field, ByteWriter out) {
-        out.string(field.message()).uvarint(field.number()).string(field.name()).u8(field.isSecret() ? 1 : 0);
+        out.string(field.message())
+                .uvarint(field.number())
+                .string(field.name())
+                .u8((field.isSecret() ? IS_SECRET : 0) | (field.isMoved() ? IS_MOVED : 0));
     }
 
     /**
@@ -145,18 +222,21 @@ public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedFiel
      */
     static MigrationLog parse(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        List<List<RemovedField>> migrations = new ArrayList<>();
+        List<Entry> migrations = new ArrayList<>();
         for (int left = in.length(); left > 0; left--) {
-            List<RemovedField> steps = new ArrayList<>();
+            List<RemovedField> removed = new ArrayList<>();
+            Rewrite rewrite = null;
             for (int count = in.length(); count > 0; count--) {
-                if (in.u8() != REMOVAL) {
-                    throw new UnreadableTreeException(
-                            "the stored schema has a kind of migration that this release does not"
-                                    + " have; use a newer version of the program");
+                int kind = in.u8();
+                if (kind == REMOVAL) {
+                    removed.add(read(in));
+                } else if (kind == REWRITE && count == 1) {
+                    rewrite = Steps.parse(in.bytes());
+                } else {
+                    throw Steps.ofLaterRelease();
                 }
-                steps.add(read(in));
             }
-            migrations.add(steps);
+            migrations.add(new Entry(removed, rewrite));
         }
         List<RemovedField> freed = new ArrayList<>();
         for (int left = in.length(); left > 0; left--) {
@@ -172,6 +252,8 @@ public record MigrationLog(List<List<RemovedField>> migrations, List<RemovedFiel
         if (number < 1 || number > Integer.MAX_VALUE) {
             throw in.damage("a removed field has the number " + number);
         }
-        return new RemovedField(message, (int) number, in.string(), in.u8() != 0);
+        String name = in.string();
+        int flags = in.u8();
+        return new RemovedField(message, (int) number, name, (flags & IS_SECRET) != 0, (flags & IS_MOVED) != 0);
     }
 }

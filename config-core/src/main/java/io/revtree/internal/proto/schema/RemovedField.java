@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A field that a migration has removed.
+ * A field whose number a migration has freed.
  *
  * @param message the full name of the message that had it
  * @param isSecret whether its values were secrets, or could hold some
+ * @param isMoved whether they are in another field now, so that a program must not read this one as unset
  */
-public record RemovedField(String message, int number, String name, boolean isSecret) {
+public record RemovedField(String message, int number, String name, boolean isSecret, boolean isMoved) {
 
     static final Comparator<RemovedField> ORDER =
             Comparator.comparing(RemovedField::message).thenComparingInt(RemovedField::number);
@@ -22,7 +23,7 @@ public record RemovedField(String message, int number, String name, boolean isSe
         Set<Descriptor> types = successors.get(message);
         return types == null
                 ? Stream.of(this)
-                : types.stream().map(type -> new RemovedField(type.getFullName(), number, name, isSecret));
+                : types.stream().map(type -> new RemovedField(type.getFullName(), number, name, isSecret, isMoved));
     }
 
     /** Returns the full name. */

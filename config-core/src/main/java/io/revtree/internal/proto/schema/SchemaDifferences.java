@@ -64,21 +64,13 @@ final class SchemaDifferences extends SchemaWalk {
 
     private void children(ChildField stored, ChildField program) {
         if (stored.form() != program.form()) {
-            differ(stored.descriptor(), described(stored), described(program));
+            differ(stored.descriptor(), stored.described(), program.described());
             return;
         }
         if (!stored.key().isSameAs(program.key())) {
             differ(stored.descriptor(), "key " + stored.key(), program.key().toString());
         }
         nodes(stored.type(), program.type());
-    }
-
-    private static String described(ChildField child) {
-        return switch (child.form()) {
-            case SINGLE -> "a single child";
-            case KEYED -> "a container by key " + child.key();
-            case LISTED -> "a container by position";
-        };
     }
 
     @Override

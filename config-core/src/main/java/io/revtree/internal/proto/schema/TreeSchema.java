@@ -421,7 +421,22 @@ public final class TreeSchema {
 
     /** Returns declarations with the children of this schema, for a newer version whose files do not declare them. */
     public Declarations childrenFor(Descriptor newerRoot) {
-        return Declarations.missingChildren(imported, SchemaFiles.of(newerRoot));
+        return Declarations.missingChildren(
+                imported, SchemaFiles.of(newerRoot), name -> renamed(name, root.descriptor(), newerRoot));
+    }
+
+    /** Returns the name that a message is likely to have if the root has got another name or package. */
+    public static String renamed(String name, Descriptor olderRoot, Descriptor newerRoot) {
+        String from = packagePrefix(olderRoot);
+        if (name.equals(olderRoot.getFullName())) {
+            return newerRoot.getFullName();
+        }
+        return name.startsWith(from) ? packagePrefix(newerRoot) + name.substring(from.length()) : name;
+    }
+
+    private static String packagePrefix(Descriptor type) {
+        String name = type.getFile().getPackage();
+        return name.isEmpty() ? "" : name + ".";
     }
 
     /** Returns whether a type is one of this very schema, and not only named like one. */

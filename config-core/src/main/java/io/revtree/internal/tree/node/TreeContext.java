@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ public final class TreeContext {
     private final ObjectReader reader;
     private final ChunkRules rules;
     private final PathIndex pathIndex;
+    private final IntSupplier era;
     private final @Nullable Function<BlobId, @Nullable NodeType> schemas;
     private final ConcurrentHashMap<NodeType, NodeCodec> codecs = new ConcurrentHashMap<>();
     private final ContainerIds containerIds = new ContainerIds();
@@ -46,7 +48,12 @@ public final class TreeContext {
             ChunkRules rules,
             long indexBytesMax,
             @Nullable Function<BlobId, @Nullable NodeType> schemas) {
-        this(rootType, reader, rules, new PathIndex(indexBytesMax), schemas);
+        this(rootType, reader, rules, new PathIndex(indexBytesMax), schemas, eraOf(rootType));
+    }
+
+    private static IntSupplier eraOf(NodeType root) {
+        int era = root.migrations().era();
+        return () -> era;
     }
 
     private TreeContext(
@@ -54,7 +61,9 @@ public final class TreeContext {
             ObjectReader reader,
             ChunkRules rules,
             PathIndex pathIndex,
-            @Nullable Function<BlobId, @Nullable NodeType> schemas) {
+            @Nullable Function<BlobId, @Nullable NodeType> schemas,
+            IntSupplier era) {
+        this.era = era;
         this.rootType = rootType;
         this.reader = reader;
         this.rules = rules;
@@ -69,7 +78,17 @@ public final class TreeContext {
 
     /** Returns a context for another schema that shares the cache and the index with this one. */
     public TreeContext withRoot(NodeType other) {
-        return new TreeContext(other, reader, rules, pathIndex, schemas);
+        return new TreeContext(other, reader, rules, pathIndex, schemas, eraOf(other));
+    }
+
+    /** Returns a context for the types of a program, which do not tell their era. */
+    public TreeContext inEra(IntSupplier given) {
+        return new TreeContext(rootType, reader, rules, pathIndex, schemas, given);
+    }
+
+    /** Returns the {@linkplain io.revtree.internal.proto.schema.MigrationLog era} of the values that these types read. */
+    public int era() {
+        return era.getAsInt();
     }
 
     /** Makes edits from now on respect a schema that a commit links. */

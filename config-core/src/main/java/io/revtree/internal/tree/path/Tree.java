@@ -8,6 +8,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.FoundNode;
 import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.key.KeyShape;
 import io.revtree.internal.proto.schema.ChildField;
@@ -132,14 +133,35 @@ public final class Tree {
      * @throws io.revtree.SchemaMismatchException if the two schemas contradict each other
      */
     public Tree in(TreeContext other, Tree stored) {
-        if (other == context) {
-            return this;
-        }
-        Node converted = TreeConversion.edited(root.hash(), stored.in(context).root, rootCodec(other));
-        return new Tree(other, converted.hash(), schema, null);
+        return other == context ? this : new Tree(other, edited(stored, rootCodec(other)), schema, null);
+    }
+
+    /**
+     * Returns this tree with the types of another era, which find all its nodes, but may misread their own fields. It serves a conversion, or
+     * a comparison of bytes. All of it must be in the store.
+     */
+    public Tree across(TreeContext other) {
+        return other == context
+                ? this
+                : new Tree(other, TreeConversion.stored(root, other.codec(other.rootType())), null, null);
+    }
+
+    /** Does the same if parts of this tree are not in the store yet, as {@link #in(TreeContext, Tree)} does. */
+    public Tree across(TreeContext other, Tree stored) {
+        return other == context ? this : new Tree(other, edited(stored, other.codec(other.rootType())), null, null);
+    }
+
+    private Node edited(Tree stored, NodeCodec codec) {
+        return TreeConversion.edited(root.hash(), stored.across(context).root, codec)
+                .hash();
     }
 
     private NodeCodec rootCodec(TreeContext other) {
+        if (other.era() != context.era()) {
+            throw new SchemaMismatchException(
+                    "a migration has converted values between the two revisions, so their types"
+                            + " differ; begin again with the newest state");
+        }
         other.rootType().checkReads(context.rootType());
         return other.codec(other.rootType());
     }

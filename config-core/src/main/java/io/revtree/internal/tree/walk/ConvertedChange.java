@@ -1,15 +1,14 @@
 package io.revtree.internal.tree.walk;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
-import io.revtree.internal.proto.schema.RemovedValues;
 import io.revtree.internal.tree.node.Child;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.Difference;
-import io.revtree.internal.tree.walk.ForwardConversion.Loss;
+import io.revtree.internal.tree.walk.ForwardConversion.Effect;
+import io.revtree.internal.tree.walk.ForwardConversion.Target;
 import io.revtree.internal.util.collection.EditOwner;
 import io.revtree.internal.util.memory.WorkMemory;
 import java.util.ArrayList;
@@ -35,25 +34,25 @@ public final class ConvertedChange {
     private static final int EDIT_BYTES = 200;
 
     private final ForwardConversion conversion;
-    private final Consumer<Loss> set;
-    private final Consumer<Loss> cleared;
+    private final Consumer<Effect> set;
+    private final Consumer<Effect> cleared;
     private final WorkMemory.Tally memory = new WorkMemory.Tally();
 
     /**
-     * @param set receives the values of removed fields that the last state has, and no earlier one
+     * @param set receives the effects on the values that the last state has, and no earlier one
      * @param cleared receives those that the first state has, and not the last
      */
-    public ConvertedChange(ForwardConversion conversion, Consumer<Loss> set, Consumer<Loss> cleared) {
+    public ConvertedChange(ForwardConversion conversion, Consumer<Effect> set, Consumer<Effect> cleared) {
         this.conversion = conversion;
         this.set = set;
         this.cleared = cleared;
     }
 
     /**
-     * Converts hashed states of one context.
+     * Converts hashed states of one context and one era.
      *
      * @param states the bases of the change, and last its result
-     * @param converted a tree without values of removed fields
+     * @param converted a tree that needs no conversion
      */
     public List<Tree> of(List<Tree> states, Tree converted) {
         LazyPath place = LazyPath.root(converted.context().rootType());
@@ -63,33 +62,33 @@ public final class ConvertedChange {
     }
 
     private List<@Nullable Node> nodes(
-            LazyPath place, Descriptor type, List<@Nullable Node> states, @Nullable Node converted) {
+            LazyPath place, Target type, List<@Nullable Node> states, @Nullable Node converted) {
         if (states.stream().allMatch(state -> isSame(state, states.get(0)))) {
             return Collections.nCopies(states.size(), converted);
         }
         // If a side lacks the node, a merge may take all that is below it from the other.
         boolean isWhole = converted == null || states.stream().anyMatch(Objects::isNull);
-        List<List<Loss>> losses = new ArrayList<>();
+        List<List<Effect>> effects = new ArrayList<>();
         List<@Nullable Node> next = new ArrayList<>();
         for (Node state : states) {
-            List<Loss> own = new ArrayList<>(0);
-            losses.add(own);
+            List<Effect> own = new ArrayList<>(0);
+            effects.add(own);
             next.add(
                     state == null
                             ? null
                             : isWhole
-                                    ? conversion.node(place, type, state, own::add)
+                                    ? conversion.node(place, type, state, null, own::add)
                                     : conversion.alone(place, type, state, own::add));
         }
         if (converted != null && !isWhole) {
             List<Node> owners = new ArrayList<>();
             next.forEach(node -> owners.add(Objects.requireNonNull(node)));
             for (int number : childNumbers(owners, converted)) {
-                convertField(place, type, number, owners, converted, losses);
+                convertField(place, type, number, owners, converted, effects);
             }
             next = each(owners, Node::hash);
         }
-        report(losses);
+        report(effects);
         return next;
     }
 
@@ -102,20 +101,20 @@ public final class ConvertedChange {
 
     /** Replaces each owner by one with a converted child field. */
     private void convertField(
-            LazyPath place, Descriptor type, int number, List<Node> owners, Node converted, List<List<Loss>> losses) {
+            LazyPath place, Target type, int number, List<Node> owners, Node converted, List<List<Effect>> effects) {
         Child first = owners.get(0).child(number);
         if (owners.stream().allMatch(owner -> Child.isSame(owner.child(number), first))) {
             Child taken = converted.child(number);
             owners.replaceAll(owner -> taken == null ? owner.without(number) : owner.with(taken));
             return;
         }
-        Descriptor below = conversion.removed.affectedIn(type, number);
+        Target below = conversion.below(type, number);
         if (below == null) {
             return;
         }
         ChildField field = converted.type().child(number);
         if (field == null) {
-            throw ForwardConversion.unknown(type, number);
+            throw ForwardConversion.unknown(type.type().descriptor(), number);
         }
         switch (field.form()) {
             case SINGLE -> {
@@ -143,7 +142,7 @@ public final class ConvertedChange {
                 for (int i = 0; i < owners.size(); i++) {
                     Child list = owners.get(i).child(number);
                     if (list != null) {
-                        owners.set(i, conversion.child(place, type, owners.get(i), list, losses.get(i)::add));
+                        owners.set(i, conversion.child(place, type, owners.get(i), list, null, effects.get(i)::add));
                     }
                 }
             }
@@ -151,7 +150,7 @@ public final class ConvertedChange {
     }
 
     private List<Container> containers(
-            LazyPath place, ChildField field, Descriptor type, List<Container> states, Container converted) {
+            LazyPath place, ChildField field, Target type, List<Container> states, Container converted) {
         List<Container> results = new ArrayList<>(Collections.nCopies(states.size(), converted));
         List<EditOwner> editors = states.stream().map(state -> new EditOwner()).toList();
         for (int other = 1; other < states.size(); other++) {
@@ -190,27 +189,27 @@ public final class ConvertedChange {
         return container.edited(key, after, (after == null ? 0 : 1) - (before == null ? 0 : 1), editor);
     }
 
-    private void report(List<List<Loss>> byState) {
-        List<Loss> last = byState.get(byState.size() - 1);
-        List<Loss> added = last;
-        for (List<Loss> earlier : byState.subList(0, byState.size() - 1)) {
+    private void report(List<List<Effect>> byState) {
+        List<Effect> last = byState.get(byState.size() - 1);
+        List<Effect> added = last;
+        for (List<Effect> earlier : byState.subList(0, byState.size() - 1)) {
             added = minus(added, earlier);
         }
         added.forEach(set);
         minus(byState.get(0), last).forEach(cleared);
     }
 
-    /** Returns the losses for which others have no equal value. Each of the others counts once. */
-    private static List<Loss> minus(List<Loss> losses, List<Loss> others) {
-        if (losses.isEmpty() || others.isEmpty()) {
-            return losses;
+    /** Returns the effects for which others have no equal value. Each of the others counts once. */
+    private static List<Effect> minus(List<Effect> effects, List<Effect> others) {
+        if (effects.isEmpty() || others.isEmpty()) {
+            return effects;
         }
-        Map<RemovedValues.Value, Integer> unmatched = new HashMap<>();
+        Map<Object, Integer> unmatched = new HashMap<>();
         others.forEach(other -> unmatched.merge(other.value(), 1, Integer::sum));
-        List<Loss> left = new ArrayList<>();
-        for (Loss loss : losses) {
-            if (unmatched.merge(loss.value(), -1, Integer::sum) < 0) {
-                left.add(loss);
+        List<Effect> left = new ArrayList<>();
+        for (Effect effect : effects) {
+            if (unmatched.merge(effect.value(), -1, Integer::sum) < 0) {
+                left.add(effect);
             }
         }
         return left;

@@ -5,10 +5,13 @@ import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.ConfigPath;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.key.Key;
+import io.revtree.internal.proto.rewrite.Rewriter;
 import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.RemovedField;
 import io.revtree.internal.proto.schema.RemovedValues;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.tree.node.Child;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
@@ -16,6 +19,7 @@ import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.MapEntry;
 import io.revtree.internal.util.collection.EditOwner;
+import io.revtree.internal.util.memory.WorkMemory;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -23,106 +27,180 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts states from before a migration for a later schema, by taking out the values of removed fields. The migration itself and all
- * uses of older history go through it. It takes hashed trees with the types of any version, and keeps these types and all nodes that lose
- * nothing. Thread-safe.
+ * Converts states from before a migration for a later schema: by the rewrites since, and then by taking out the values of removed fields. The
+ * migration itself and all uses of older history go through it. Nodes keep their places, so it takes hashed trees with the types of any
+ * version. It keeps these types, and all nodes that do not change. Thread-safe.
  */
 public final class ForwardConversion {
 
     /** So many edits of a container are hashed at once. Unhashed nodes take several times the heap. */
     private static final int EDITS_HELD_MAX = 4_096;
 
+    private static final int EDIT_BYTES = 200;
+
+    /** The fate of one value of a node. */
+    public sealed interface Effect {
+        LazyPath place();
+
+        /** Returns the field with its old content, to compare it with that of another state. */
+        Object value();
+    }
+
     /**
-     * A value that a node loses.
+     * A value in a removed field.
      *
      * @param value for children, its bytes are a hash
      * @param count the number of children; 1 for any other value
      */
-    public record Loss(LazyPath place, RemovedValues.Value value, long count) {}
+    public record Loss(LazyPath place, RemovedValues.Value value, long count) implements Effect {}
 
-    final RemovedValues removed;
-    final Descriptor root;
+    /** A value that a rewrite has converted, or has left out because it does not fit. */
+    public record Rewritten(LazyPath place, Rewriter.Value value) implements Effect {}
+
+    /** The newest type of some nodes, and the rewrites that lead to it. */
+    record Target(NodeType type, Rewriter rewriter) {}
+
+    final Target root;
+    private final RemovedValues removed;
     private final Runnable visited;
 
-    /** Prepares for the schema that the results get. */
-    public ForwardConversion(TreeSchema target) {
-        this(target, () -> {});
+    /**
+     * @param target the schema that the results get
+     * @param era that of the states
+     */
+    public ForwardConversion(TreeSchema target, int era) {
+        this(
+                new Target(
+                        target.root(),
+                        Rewriter.of(target.migrations().rewrites().stream()
+                                .skip(era)
+                                .toList())),
+                target.removedValues(),
+                () -> {});
     }
 
-    /** @param visited runs for each node that is read */
-    public ForwardConversion(TreeSchema target, Runnable visited) {
-        this.removed = target.removedValues();
-        this.root = target.root().descriptor();
+    private ForwardConversion(Target root, RemovedValues removed, Runnable visited) {
+        this.root = root;
+        this.removed = removed;
         this.visited = visited;
     }
 
-    /** Converts a whole state. The cost follows the nodes whose types can have such values. */
-    public Tree of(Tree state, Consumer<Loss> losses) {
-        return state.withRoot(node(LazyPath.root(state.context().rootType()), root, state.root(), losses));
+    /** Returns the conversion by the rewrites alone, which leaves the values of removed fields as unknown ones. */
+    public static ForwardConversion keepingRemoved(TreeSchema target, int era) {
+        return new ForwardConversion(
+                new ForwardConversion(target, era).root, new RemovedValues(target.types, List.of()), () -> {});
     }
 
-    /** Converts only a node or a container, with all below it. A place in a removed field stays as it is. */
-    public Tree at(Tree state, ConfigPath path) {
+    /** Returns this conversion with an action that runs for each node that is read. */
+    public ForwardConversion counting(Runnable action) {
+        return new ForwardConversion(root, removed, action);
+    }
+
+    /**
+     * Converts a node or a container, with all below it. The cost follows the nodes whose types can change. A place in a removed field stays
+     * as it is.
+     *
+     * @param like a converted tree of the same context. The result shares the nodes that it has too, and so takes no memory for them; null
+     *     for none
+     */
+    public Tree at(Tree state, ConfigPath path, @Nullable Tree like, Consumer<Effect> effects) {
         ResolvedPath route = ResolvedPath.of(state.context().rootType(), path);
         ChildField container = route.container();
-        Descriptor type = typeAt(route);
-        if (type == null || route.find(state.root()) == null) {
+        Target target = targetAt(route);
+        if (target == null || route.find(state.root()) == null) {
             return state;
         }
+        Node known = like == null ? null : route.find(like.root());
         LazyPath place = LazyPath.of(state.context().rootType(), container == null ? path : path.above());
         Node converted = place.changedIn(state.root(), place.key(), node -> {
             Child children = container == null ? null : node.child(container.number());
             return container == null
-                    ? node(place, type, node, loss -> {})
-                    : children == null ? node : child(place, type, node, children, loss -> {});
+                    ? node(place, target, node, known, effects)
+                    : children == null ? node : child(place, target, node, children, known, effects);
         });
         return state.withRoot(converted.hash());
     }
 
     /** Converts the own fields of the node at a path, and reads no other node. */
-    public Node ownFields(Tree state, ConfigPath path, Node node) {
-        byte[] own = node.own();
-        byte[] rest = message(state, path, own);
-        return rest == own ? node : node.withOwn(rest);
+    public Node ownFields(Tree state, ConfigPath path, Node node, Consumer<Effect> effects) {
+        NodeType types = state.context().rootType();
+        Target target = targetAt(ResolvedPath.of(types, path));
+        return target == null ? node : withOwnConverted(LazyPath.of(types, path), target, node, effects);
     }
 
-    /** Converts the encoded message of the node at a path, with or without its children. Returns the given array if it loses nothing. */
-    public byte[] message(Tree state, ConfigPath path, byte[] encoded) {
-        Descriptor type = typeAt(ResolvedPath.of(state.context().rootType(), path));
-        return type == null ? encoded : removed.without(type, encoded, new ArrayList<>());
+    /**
+     * Converts the encoded message of a node, with or without its children. Returns the given array if it stays as it is.
+     *
+     * @param types the root's type in which the path is spelled
+     */
+    public byte[] message(NodeType types, ConfigPath path, byte[] encoded, Consumer<Effect> effects) {
+        Target target = targetAt(ResolvedPath.of(types, path));
+        return target == null ? encoded : converted(LazyPath.of(types, path), target, encoded, false, effects);
     }
 
-    /** Returns the newest type of a route's last node; null if it has nothing to convert. */
-    private @Nullable Descriptor typeAt(ResolvedPath route) {
-        Descriptor type = root;
-        for (int step = 0; type != null && step < route.length(); step++) {
-            type = removed.affectedIn(type, route.field(step).number());
+    /** Returns whether a rewrite changes a type at a path or below it, even if all values keep their bytes. */
+    public boolean rewritesAt(Tree state, ConfigPath path) {
+        ResolvedPath route = ResolvedPath.of(state.context().rootType(), path);
+        Target target = targetAt(route);
+        ChildField container = route.container();
+        target = target == null || container == null ? target : below(target, container.number());
+        return target != null && !target.rewriter.isEmpty();
+    }
+
+    /** Returns the target for a route's last node; null if it has nothing to convert. */
+    private @Nullable Target targetAt(ResolvedPath route) {
+        Target target = root;
+        for (int step = 0; target != null && step < route.length(); step++) {
+            target = below(target, route.field(step).number());
         }
-        return type;
+        return target;
+    }
+
+    /** Returns the target for the nodes of a child field; null if they have nothing to convert. */
+    @Nullable
+    Target below(Target owner, int number) {
+        ChildField field = owner.type.child(number);
+        Rewriter rewriter = owner.rewriter.below(number);
+        return field == null
+                        || (rewriter.isEmpty() && !removed.affects(field.type().descriptor()))
+                ? null
+                : new Target(field.type(), rewriter);
     }
 
     /** Converts a node with all below it. */
-    Node node(LazyPath place, Descriptor type, Node node, Consumer<Loss> losses) {
-        Node converted = alone(place, type, node, losses);
+    Node node(LazyPath place, Target target, Node node, @Nullable Node like, Consumer<Effect> effects) {
+        Node converted = alone(place, target, node, effects);
         for (Child child : converted.childArray()) {
-            converted = child(place, type, converted, child, losses);
+            converted = child(place, target, converted, child, like, effects);
         }
         return converted.hash();
     }
 
-    /** Converts the own fields of a node, and clears its removed child fields. */
-    Node alone(LazyPath place, Descriptor type, Node node, Consumer<Loss> losses) {
-        visited.run();
+    private Node withOwnConverted(LazyPath place, Target target, Node node, Consumer<Effect> effects) {
+        byte[] own = node.own();
+        byte[] converted = converted(place, target, own, true, effects);
+        return converted == own ? node : node.withOwn(converted);
+    }
+
+    /** @param isOwn whether the message has no children, and gets the canonical form */
+    private byte[] converted(LazyPath place, Target target, byte[] message, boolean isOwn, Consumer<Effect> effects) {
+        byte[] rewritten = target.rewriter.convert(message, value -> effects.accept(new Rewritten(place, value)));
         List<RemovedValues.Value> values = new ArrayList<>(0);
-        byte[] own = removed.without(type, node.own(), values);
-        values.forEach(value -> losses.accept(new Loss(place, value, 1)));
-        Node converted = values.isEmpty() ? node : node.withOwn(own);
+        byte[] rest = removed.without(target.type.descriptor(), rewritten, values);
+        values.forEach(value -> effects.accept(new Loss(place, value, 1)));
+        return rewritten == message || !isOwn ? rest : Canonical.encode(target.type.shape(), rest);
+    }
+
+    /** Converts the own fields of a node, and clears its removed child fields. */
+    Node alone(LazyPath place, Target target, Node node, Consumer<Effect> effects) {
+        visited.run();
+        Node converted = withOwnConverted(place, target, node, effects);
         for (Child child : node.childArray()) {
-            RemovedField field = removed.field(type, child.number());
+            RemovedField field = removed.field(target.type.descriptor(), child.number());
             if (field != null) {
                 Node only = node.withOwn(new byte[0]).withChildren(new Child[] {child});
                 ByteString hash = ByteString.copyFrom(only.hash().id().toBytes());
-                losses.accept(new Loss(place, new RemovedValues.Value(field, field.name(), hash), node.count(child)));
+                effects.accept(new Loss(place, new RemovedValues.Value(field, field.name(), hash), node.count(child)));
                 converted = converted.without(child.number());
             }
         }
@@ -130,34 +208,54 @@ public final class ForwardConversion {
     }
 
     /** Returns a node with one of its child fields converted. */
-    Node child(LazyPath place, Descriptor type, Node owner, Child child, Consumer<Loss> losses) {
-        Descriptor below = removed.affectedIn(type, child.number());
+    Node child(LazyPath place, Target target, Node owner, Child child, @Nullable Node like, Consumer<Effect> effects) {
+        Target below = below(target, child.number());
         if (below == null) {
             return owner;
         }
         if (child instanceof Child.Single single) {
             Node before = single.node();
-            Node after = node(place.child(single.field(), null), below, before, losses);
+            Node known = like == null ? null : like.single(single.field());
+            Node after = node(place.child(single.field(), null), below, before, known, effects);
             return after == before ? owner : owner.with(single.field(), after);
         }
         if (child instanceof Child.Many many) {
-            Container after = container(place, below, many, losses);
+            Container after =
+                    container(place, below, many, like == null ? null : like.containerOrEmpty(many.field()), effects);
             return after == many.container() ? owner : owner.with(many.field(), after);
         }
-        throw unknown(type, child.number());
+        throw unknown(target.type.descriptor(), child.number());
     }
 
-    private Container container(LazyPath place, Descriptor type, Child.Many children, Consumer<Loss> losses) {
-        Container converted = children.container();
+    /** Edits the similar container if there is one, and else the old one. */
+    private Container container(
+            LazyPath place, Target target, Child.Many children, @Nullable Container like, Consumer<Effect> effects) {
+        Container old = children.container();
+        Container converted = like == null ? old : like;
         EditOwner editor = new EditOwner();
-        int edits = 0;
-        for (Iterator<MapEntry<Node>> entries = converted.entries(null); entries.hasNext(); ) {
+        WorkMemory.Tally memory = new WorkMemory.Tally();
+        long edits = 0;
+        long common = 0;
+        for (Iterator<MapEntry<Node>> entries = old.entries(null); entries.hasNext(); ) {
             MapEntry<Node> entry = entries.next();
             Key key = entry.key();
-            Node after = node(place.child(children.field(), key), type, entry.value(), losses);
-            if (after != entry.value()) {
-                converted = converted.replace(key, after, editor);
+            Node known = like == null ? entry.value() : like.get(key);
+            Node after = node(
+                    place.child(children.field(), key), target, entry.value(), like == null ? null : known, effects);
+            common += known == null ? 0 : 1;
+            if (known == null || !after.isSameAs(known)) {
+                memory.add(like == null ? 0 : EDIT_BYTES + after.ownBytes());
+                converted = converted.edited(key, after, known == null ? 1 : 0, editor);
                 converted = ++edits % EDITS_HELD_MAX == 0 ? converted.hash() : converted;
+            }
+        }
+        if (like != null && common < like.size()) {
+            for (Iterator<MapEntry<Node>> entries = like.entries(null); entries.hasNext(); ) {
+                Key key = entries.next().key();
+                if (old.get(key) == null) {
+                    converted = converted.remove(key, editor);
+                    converted = ++edits % EDITS_HELD_MAX == 0 ? converted.hash() : converted;
+                }
             }
         }
         return converted.hash();

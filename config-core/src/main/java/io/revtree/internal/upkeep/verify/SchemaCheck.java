@@ -5,6 +5,7 @@ import io.revtree.UnreadableTreeException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
@@ -92,6 +93,11 @@ final class SchemaCheck {
             return;
         }
         String which = isFirst ? "its first parent" : "its second parent";
+        MigrationLog log = own.schema().migrations();
+        if (log.era() > parents.schema().migrations().era()
+                && log.includes(parents.schema().migrations())) {
+            return; // a rewrite can change any type
+        }
         List<String> differences = TreeSchema.differences(parents.schema(), own.schema());
         if (!differences.isEmpty()) {
             problems.accept("its schema contradicts that of " + which + ": " + String.join("; ", differences));

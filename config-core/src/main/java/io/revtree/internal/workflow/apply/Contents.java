@@ -78,7 +78,16 @@ final class Contents {
     }
 
     Tree treeOf(CommitObject other) {
-        return repository.tree(other).in(tree.context());
+        return converted(typed(other), other);
+    }
+
+    private Tree typed(CommitObject other) {
+        Tree stored = repository.tree(other);
+        return repository.conversions().typed(stored, other.schema(), tree.context(), commit.schema(), stored);
+    }
+
+    private Tree converted(Tree state, CommitObject of) {
+        return repository.conversions().converted(state, of.schema(), tree, commit.schema());
     }
 
     private CommitObject anchorOf(Content content) {
@@ -91,8 +100,7 @@ final class Contents {
 
     Snapshot read(Content content) {
         CommitObject anchor = anchorOf(content);
-        Tree recorded = Differences.applied(treeOf(anchor), content.getDifferencesList());
-        Tree stored = repository.schemas().converted(recorded, anchor.schema(), tree, commit.schema());
+        Tree stored = converted(Differences.applied(typed(anchor), content.getDifferencesList()), anchor);
         Tree carried = merger.carried(tree, stored);
         return new Snapshot(
                 carried,

@@ -118,7 +118,8 @@ final class CommitState {
 
     /** Returns the paths of the nodes that a target or a node below it refers to, by the schema of this commit. */
     List<String> referredBy(ConfigPath target) {
-        RuledState ruled = repository.checks().rules().state(commit.schema(), tree, tree, "");
+        Tree own = tree.across(repository.storedContext(commit.schema()));
+        RuledState ruled = repository.checks().rules().state(commit.schema(), own, own, "");
         Tree typed = ruled.state().tree();
         NodeType types = typed.context().rootType();
         ConfigPath path = Spelling.translate(target, tree.context().rootType(), types);
@@ -139,13 +140,44 @@ final class CommitState {
         return tree.read(ConfigPath.parse(target), -1).toByteString();
     }
 
+    int era() {
+        return repository.schemas().eraOf(commit.schema());
+    }
+
+    /**
+     * Returns a {@link #content} of a target from an era as the rewrites since have converted it. It keeps the values of removed fields, which
+     * the device still has. It is empty for a later era, as after a reset of the branch.
+     */
+    ByteString rewritten(String target, ByteString copy, int era) {
+        if (era >= era() || copy.isEmpty()) {
+            return era == era() ? copy : ByteString.EMPTY;
+        }
+        ForwardConversion conversion =
+                ForwardConversion.keepingRemoved(repository.schemas().read(commit.schema()), era);
+        return ByteString.copyFrom(conversion.message(
+                tree.context().rootType(), ConfigPath.parse(target), copy.toByteArray(), effect -> {}));
+    }
+
+    /** Returns the state of an {@link #ancestor} at a path and below it, converted as in {@link #rewritten}. */
+    CommitState rewritten(CommitState older, ConfigPath path) {
+        if (older.era() >= era()) {
+            return older;
+        }
+        ForwardConversion conversion =
+                ForwardConversion.keepingRemoved(repository.schemas().read(commit.schema()), older.era());
+        Tree like = tree.across(repository.storedContext(commit.schema()));
+        return new CommitState(
+                repository, commit, conversion.at(older.tree.across(like.context()), path, like, effect -> {}), birth);
+    }
+
     /** Returns an earlier {@link #content} of a target without the values that migrations have dropped since. */
     ByteString converted(String target, ByteString copy) {
         TreeSchema schema = repository.schemas().read(commit.schema());
         return schema.migrations().isEmpty()
                 ? copy
-                : ByteString.copyFrom(
-                        new ForwardConversion(schema).message(tree, ConfigPath.parse(target), copy.toByteArray()));
+                : ByteString.copyFrom(new ForwardConversion(schema, era())
+                        .message(
+                                tree.context().rootType(), ConfigPath.parse(target), copy.toByteArray(), effect -> {}));
     }
 
     /** Returns whether a call now would get and read the same as the last one. Without a {@link Result}, an absent node needs no call. */

@@ -87,6 +87,7 @@ final class HeadComparison {
                 .setSequence(commit.sequence())
                 .setSchema(RecordIds.bytes(commit.schema()))
                 .setBirth(head.birth())
+                .setEra(head.era())
                 .build();
         if (records.resultCount() > 0 || records.pending().findAny().isPresent()) {
             pattern.check(head.tree()); // without targets, it may name a field that its program has not stored yet
@@ -156,9 +157,11 @@ final class HeadComparison {
     ByteString contentAt(ByteString commit, String path) {
         try {
             CommitObject earlier = find(commit);
-            CommitState state = earlier == null ? null : head.ancestor(earlier);
+            CommitState state = earlier == null ? null : head.rewritten(head.ancestor(earlier), ConfigPath.parse(path));
             ByteString content = state == null || !state.has(path) ? ByteString.EMPTY : state.content(path);
-            return content.size() > Assignment.BYTES_MAX ? ByteString.EMPTY : resealer.sealed(path, content);
+            return content.size() > Assignment.BYTES_MAX
+                    ? ByteString.EMPTY
+                    : resealer.sealed(path, content, head.era());
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return ByteString.EMPTY;
         }
@@ -246,18 +249,19 @@ final class HeadComparison {
             ByteString digest = isComplete ? Objects.requireNonNullElse(listed, Read.ABSENT) : head.digest(path);
             Result.Builder result = stored.toBuilder();
             if (!keepsSchema && continues) {
-                resealer.translateDigests(path, result, cursor.getSequence());
+                resealer.translateDigests(path, result, cursor.getSequence(), cursor.getEra());
             }
             compare(path, digest, result);
             if (!keepsSchema) {
+                resealer.rewriteCopy(path, result, cursor.getEra());
                 resealer.sealCopy(path, result, records.pending(path) == null);
                 records.replaceResult(result);
             }
         });
         digests.forEach((path, digest) -> compare(path, isComplete ? digest : head.digest(path), null));
         if (!keepsSchema && !cursor.getSchema().isEmpty()) {
-            BlobId schema = RecordIds.id(cursor.getSchema());
-            records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, schema)));
+
+            records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, cursor)));
         }
     }
 

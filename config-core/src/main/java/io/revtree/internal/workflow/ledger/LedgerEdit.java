@@ -105,6 +105,7 @@ public final class LedgerEdit {
         Result last = records.result(path);
         boolean isCertain = last != null
                 && !old.getUncertain()
+                && !last.getApplied().getIsConverted()
                 && isWhole(path, last.getApplied().getState());
         var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, isCertain);
         Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
@@ -155,7 +156,11 @@ public final class LedgerEdit {
         ByteString state = call.content();
         return withTried(
                 pending.clearOpen(),
-                hasOtherSchema(call) ? comparison.resealer().sealed(call.path(), state) : state);
+                hasOtherSchema(call)
+                        ? comparison
+                                .resealer()
+                                .sealed(call.path(), state, call.state().era())
+                        : state);
     }
 
     /** Records a success for the state that the call was given. The target stays due if the head has another one. */
@@ -193,6 +198,7 @@ public final class LedgerEdit {
         }
         boolean isSame = head.isSameFor(path, result);
         if (result != null && hasOtherSchema(call)) {
+            comparison.resealer().rewriteCopy(path, result, call.state().era());
             comparison.resealer().sealCopy(path, result, isSame);
         }
         records.putResult(path, result, firstAfter(call));
@@ -391,7 +397,11 @@ public final class LedgerEdit {
         if (hasOtherSchema(call) && firstAfter(call) > 0) {
             comparison
                     .resealer()
-                    .translateDigests(call.path(), result, call.state().commit().sequence());
+                    .translateDigests(
+                            call.path(),
+                            result,
+                            call.state().commit().sequence(),
+                            call.state().era());
         }
         return result;
     }

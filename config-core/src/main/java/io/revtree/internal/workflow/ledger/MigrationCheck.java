@@ -11,8 +11,10 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -22,9 +24,9 @@ import java.util.stream.Stream;
  *
  * @param before the head, with the names of its schema
  * @param after the state of the commit, with the names of the new schema
- * @param start the head with the types of that state
+ * @param start the head with the types of that state, for a comparison of bytes
  */
-record MigrationCheck(CommitState before, CommitState after, Tree start) {
+record MigrationCheck(CommitState before, CommitState after, Tree start, ForwardConversion conversion) {
 
     /** Prepares the check of a commit with a tree and a schema on a head. */
     static MigrationCheck of(Repository repository, Branch branch, BranchHead head, Tree tree, BlobId schema) {
@@ -34,7 +36,15 @@ record MigrationCheck(CommitState before, CommitState after, Tree start) {
         return new MigrationCheck(
                 new CommitState(repository, parent, before, head.birth()),
                 new CommitState(repository, parent, tree.in(types, branch.head().tree()), head.birth()),
-                branch.treeOf(head, types));
+                repository
+                        .conversions()
+                        .typed(
+                                head.tree(),
+                                parent.schema(),
+                                types,
+                                schema,
+                                branch.head().tree()),
+                Objects.requireNonNull(repository.conversions().between(parent.schema(), schema)));
     }
 
     /** Throws {@link ReconcilerException} unless the reconciler with some records allows the commit. */
@@ -89,9 +99,17 @@ record MigrationCheck(CommitState before, CommitState after, Tree start) {
         });
         // The references of a target change only with the target.
         return changes.get()
+                || records.results().map(Records::path).anyMatch(this::isRewritten)
                 || records.results()
                         .flatMap(result -> result.getReadsList().stream())
                         .map(read -> new Read(read.getRead()))
-                        .anyMatch(read -> !read.isOfReferences() && step.changes(read));
+                        .anyMatch(read -> !read.isOfReferences()
+                                && (step.changes(read)
+                                        || isRewritten(read.path().toString())));
+    }
+
+    /** Returns whether a driver gets other types at a path. An int32 has the bytes of an int64, but not its JSON. */
+    private boolean isRewritten(String path) {
+        return isPlace(path, after.tree()) && conversion.rewritesAt(after.tree(), ConfigPath.parse(path));
     }
 }

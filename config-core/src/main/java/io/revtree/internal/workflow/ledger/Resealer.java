@@ -9,6 +9,8 @@ import io.revtree.internal.check.secrets.CopySealer;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.DetachedNode;
+import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.ledger.LedgerProtos.Cursor;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -18,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Carries results across a rekeying or the marking of a secret. Such a commit changes sealed texts and no value, so it makes no target
+ * Carries results across a rekeying, the marking of a secret, or the rewrite of a migration. Such a commit changes bytes and no value, so it makes no target
  * due, and the records must not keep what it replaced. Not thread-safe.
  */
 final class Resealer {
@@ -33,10 +35,10 @@ final class Resealer {
         this.timeline = timeline;
     }
 
-    /** Replaces each digest that was true before a resealing after a sequence by the one that is true after it. */
-    void translateDigests(String path, Result.Builder result, long sequence) {
+    /** Replaces each digest that was true before a resealing or a rewrite after a sequence of an era by the one that is true after it. */
+    void translateDigests(String path, Result.Builder result, long sequence, int era) {
         try {
-            for (Step step : timeline.resealingsAfter(sequence)) {
+            for (Step step : timeline.recodingsAfter(sequence, era)) {
                 if (result.getDigest().equals(step.before().digest(path))) {
                     result.setDigest(translated(result.getDigest(), step.after().digest(path)));
                 }
@@ -63,6 +65,18 @@ final class Resealer {
         }
     }
 
+    /** Converts the applied state of a result from an era, and notes that its driver has not confirmed it in that form. */
+    void rewriteCopy(String path, Result.Builder result, int era) {
+        CommitState head = timeline.head();
+        if (era > head.era()) {
+            result.clearApplied();
+        } else if (era < head.era() && result.hasApplied()) {
+            result.getAppliedBuilder()
+                    .setState(head.rewritten(path, result.getApplied().getState(), era))
+                    .setIsConverted(true);
+        }
+    }
+
     /**
      * Gives the applied state of a result the sealing of the head.
      *
@@ -82,17 +96,20 @@ final class Resealer {
         result.getAppliedBuilder().setState(sealed);
     }
 
-    /** Returns a pending target of an earlier schema with the sealing of the head. */
-    Pending.Builder sealed(Pending row, BlobId schema) {
+    /** Returns a pending target of an earlier cursor with the types and the sealing of the head. */
+    Pending.Builder sealed(Pending row, Cursor earlier) {
+        BlobId schema = RecordIds.id(earlier.getSchema());
         String path = Records.path(row);
-        Pending.Builder next =
-                row.toBuilder().setTried(sealed(path, row.getTried())).clearStrays();
-        row.getStraysList().forEach(stray -> next.addStrays(sealed(path, stray)));
+        Pending.Builder next = row.toBuilder()
+                .setTried(sealed(path, row.getTried(), earlier.getEra()))
+                .clearStrays();
+        row.getStraysList().forEach(stray -> next.addStrays(sealed(path, stray, earlier.getEra())));
         return row.getError().isEmpty() ? next : next.setError(error(row.getError(), schema));
     }
 
-    /** Returns a copy of a target with the sealing of the head. */
-    ByteString sealed(String path, ByteString content) {
+    /** Returns a copy of a target from an era with the types and the sealing of the head. */
+    ByteString sealed(String path, ByteString copy, int era) {
+        ByteString content = timeline.head().rewritten(path, copy, era);
         TreeSecrets secrets = repository.secrets().of(timeline.head().commit().schema());
         ByteString sealed = secrets == null || content.isEmpty() ? content : sealed(secrets, path, content);
         hasSealed |= !sealed.equals(content);

@@ -1,17 +1,20 @@
 package io.revtree.internal.workflow.ledger;
 
+import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The first-parent history below one head, by sequence. Pruned commits make its answers more cautious. Not thread-safe. */
@@ -25,7 +28,7 @@ final class Timeline {
     private final Repository repository;
     private final CommitState head;
     private final Map<Long, Optional<CommitState>> states = new HashMap<>();
-    private final Map<Long, List<Step>> resealings = new HashMap<>();
+    private final Map<Long, List<Step>> recodings = new HashMap<>();
     private final Map<Long, List<Step>> rollbackSteps = new HashMap<>();
 
     Timeline(Repository repository, CommitState head) {
@@ -84,9 +87,27 @@ final class Timeline {
         return first.sequence();
     }
 
-    /** Returns the commits after a sequence that changed nothing but the sealing of secrets and can still be read, oldest first. */
-    List<Step> resealingsAfter(long sequence) {
-        return resealings.computeIfAbsent(sequence, after -> stepsAfter(after, CommitObject::isSchemaUpgrade));
+    /**
+     * Returns the steps after a sequence that gave values other bytes and no other meaning, oldest first: those that only sealed secrets anew,
+     * and the rewrites of migrations. Pruned ones are missing.
+     *
+     * @param era that at the sequence
+     */
+    List<Step> recodingsAfter(long sequence, int era) {
+        return recodings.computeIfAbsent(sequence, after -> {
+            List<Step> steps = new ArrayList<>(stepsAfter(after, CommitObject::isSchemaUpgrade));
+            IntStream.range(era, head.era())
+                    .mapToLong(past ->
+                            firstWith(after + 1, state -> state.era() > past).sequence())
+                    .distinct()
+                    .mapToObj(this::stepTo)
+                    .filter(step ->
+                            step != null && step.before().era() < step.after().era())
+                    .forEach(step ->
+                            steps.add(new Step(step.before(), step.after().rewritten(step.before(), ConfigPath.ROOT))));
+            steps.sort(Comparator.comparingLong(Step::sequence));
+            return steps;
+        });
     }
 
     /** Returns the commits after a sequence that roll others back and can still be read, oldest first. */

@@ -16,6 +16,7 @@ import io.revtree.sample.Gateways;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The stored form of schemas that have options of the tree's owner. */
@@ -56,11 +57,21 @@ class SchemaBodyTest {
         assertThat(TreeSchema.isCanonical(deep.storedBody())).isTrue();
     }
 
+    private static MigrationLog removing(List<RemovedField> first, List<RemovedField> second) {
+        return MigrationLog.NONE
+                .with(new MigrationLog.Entry(first, null), first)
+                .with(
+                        new MigrationLog.Entry(second, null),
+                        Stream.concat(first.stream(), second.stream()).toList());
+    }
+
     @Test
     void theFormatOfASchemaWithMigrationsNeverChanges() {
-        MigrationLog log = MigrationLog.NONE
-                .with(List.of(new RemovedField("t.Root", 4, "pin", true), new RemovedField("t.Root", 3, "old", false)))
-                .with(List.of(new RemovedField("t.Root", 300, "older", false)));
+        MigrationLog log = removing(
+                List.of(
+                        new RemovedField("t.Root", 4, "pin", true, false),
+                        new RemovedField("t.Root", 3, "old", false, false)),
+                List.of(new RemovedField("t.Root", 300, "older", false, false)));
         byte[] body = deep.withMigrations(log).storedBody();
         GoldenFile.check("schema-migrations", body);
 
@@ -75,11 +86,10 @@ class SchemaBodyTest {
     void aLogWithALaterKindOfStepAsksForThatReleaseAndOtherBytesAreDamage() {
         Function<byte[], TreeSchema> withLog = log ->
                 stored(RootFileOption.MIGRATIONS.addTo(deep.files(), "t.proto", log), "deep_merge", "migrations");
-        byte[] usesNumber = MigrationLog.NONE
-                .with(List.of(new RemovedField("t.Root", 1, "name", false)))
+        byte[] usesNumber = removing(List.of(), List.of(new RemovedField("t.Root", 1, "name", false, false)))
                 .encode();
 
-        assertThatThrownBy(() -> withLog.apply(new byte[] {1, 1, 2})).isInstanceOf(UnreadableTreeException.class);
+        assertThatThrownBy(() -> withLog.apply(new byte[] {1, 1, 3})).isInstanceOf(UnreadableTreeException.class);
         for (byte[] log : List.of(new byte[0], new byte[] {0, 0}, new byte[] {1, 1, 1, 0}, usesNumber)) {
             assertThatThrownBy(() -> withLog.apply(log)).isInstanceOf(CorruptObjectException.class);
         }

@@ -1,0 +1,19 @@
+package io.revtree.internal.proto.evolution;
+
+import java.util.List;
+
+/**
+ * The instructions for a migration, besides its schema. They name fields as the stored schema does.
+ *
+ * @param drops the fields whose values may be lost
+ */
+public record MigrationRequest(List<String> drops, List<Move> moves, List<Mapping> mappings) {
+
+    public static final MigrationRequest NONE = new MigrationRequest(List.of(), List.of(), List.of());
+
+    /** @param place a path with dots, from the new version of the message that is named in the field */
+    public record Move(String field, String place) {}
+
+    /** The new spelling of an old value. */
+    public record Mapping(String field, String from, String to) {}
+}
