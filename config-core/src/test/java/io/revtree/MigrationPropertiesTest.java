@@ -9,25 +9,30 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** Random schemas, trees, branches and chains of removals. The model copies messages field by field into the newer types. */
+/** Random schemas, trees, branches and chains of migrations. The model copies messages by the names of their fields into the newer types. */
 class MigrationPropertiesTest {
 
     private static final int TYPES = 4;
+    private static final List<String> SCALARS = List.of("string", "int32", "sint64", "fixed32", "double");
+
+    /** The sub-message into which fields move. */
+    private static final String BOX = "box";
 
     private enum Kind {
-        TEXT,
-        NUMBERS,
+        SCALAR,
+        SCALARS,
         MESSAGE,
         LIST,
         MAP,
@@ -36,22 +41,43 @@ class MigrationPropertiesTest {
         CHILD_LIST
     }
 
-    /** A field of the message {@code M<owner>}. Its messages have a later type, so that all values end. */
-    private record Field(int owner, int number, Kind kind, int type) {
-        String fullName() {
-            return "t." + typeName(owner) + ".f" + number;
+    /** A field of the message {@code M<owner>}, or of its box. Its messages have a later type, so that all values end. */
+    private static final class Field {
+
+        final int owner;
+        final String name;
+        final int type;
+        int number;
+        Kind kind;
+        String scalar = "string";
+        boolean isInBox;
+
+        Field(int owner, int number, Kind kind, int type) {
+            this.owner = owner;
+            this.name = "f" + number;
+            this.number = number;
+            this.kind = kind;
+            this.type = type;
+        }
+
+        String shortName() {
+            return (isInBox ? "Box" + owner : typeName(owner)) + "." + name;
+        }
+
+        boolean isChild() {
+            return kind.compareTo(Kind.CHILD) >= 0;
         }
 
         String declaration() {
             String message = ".t." + typeName(type);
             return switch (kind) {
-                        case TEXT -> "string";
-                        case NUMBERS -> "repeated int32";
+                        case SCALAR -> scalar;
+                        case SCALARS -> "repeated " + scalar;
                         case MESSAGE, CHILD -> message;
                         case LIST, CONTAINER, CHILD_LIST -> "repeated " + message;
                         case MAP -> "map<string," + message + ">";
                     }
-                    + " f" + number + " = " + number;
+                    + " " + name + " = " + number;
         }
     }
 
@@ -59,7 +85,7 @@ class MigrationPropertiesTest {
         return index == 0 ? "Root" : "M" + index;
     }
 
-    /** One case. Each step of the chain removes some more fields. */
+    /** One case. Each migration of the chain removes a field or changes some, and may rename the package. */
     private static final class Case implements AutoCloseable {
         final Random random;
         final boolean isDeep;
@@ -68,6 +94,9 @@ class MigrationPropertiesTest {
         final KvStore store = Sample.store();
         final ConfigRoot root;
         final Schema last;
+        boolean hasRemoved;
+        private boolean isRepackaged;
+        private int nextNumber = 20;
 
         Case(long seed) {
             random = new Random(seed);
@@ -75,27 +104,59 @@ class MigrationPropertiesTest {
             fields.add(new Field(0, 9, Kind.CONTAINER, 1));
             for (int owner = 0; owner < TYPES; owner++) {
                 for (int number = 2; number < 6; number++) {
-                    List<Kind> kinds = owner == TYPES - 1 ? List.of(Kind.TEXT, Kind.NUMBERS) : List.of(Kind.values());
+                    List<Kind> kinds = owner == TYPES - 1 ? List.of(Kind.SCALAR, Kind.SCALARS) : List.of(Kind.values());
                     int type = owner + 1 + random.nextInt(Math.max(1, TYPES - 1 - owner));
                     fields.add(new Field(owner, number, kinds.get(random.nextInt(kinds.size())), type));
                 }
             }
+            fields.forEach(field -> field.scalar = SCALARS.get(random.nextInt(SCALARS.size())));
             Schema schema = schema();
             ConfigRoot.builder(store, schema).create(message(schema.root(), "")).close();
             root = ConfigRoot.load(store);
-            for (int steps = 1 + random.nextInt(3); steps > 0; steps--) {
+            for (int migrations = 1 + random.nextInt(3); migrations > 0; migrations--) {
                 List<FieldDescriptor> reachable = new ArrayList<>();
                 addReachable(schema.root(), reachable);
-                reachable.removeIf(field -> !field.getName().matches("f[2-5]"));
-                if (!reachable.isEmpty()) {
-                    String name =
-                            reachable.get(random.nextInt(reachable.size())).getFullName();
-                    fields.removeIf(field -> field.fullName().equals(name));
-                    schema = schema();
-                    chain.add(Migration.to(schema).drop(name));
+                List<Field> candidates = new ArrayList<>(fields.stream()
+                        .filter(field -> field.number != 9
+                                && reachable.stream()
+                                        .anyMatch(each -> each.getFullName().endsWith("." + field.shortName())))
+                        .toList());
+                Collections.shuffle(candidates, random);
+
+                List<UnaryOperator<Migration>> steps = new ArrayList<>();
+                boolean removes = random.nextInt(3) == 0;
+                for (Field field :
+                        candidates.subList(0, Math.min(candidates.size(), removes ? 1 : 1 + random.nextInt(4)))) {
+                    // The model cannot tell that a box was there before its last field went.
+                    steps.add(removes && !field.isInBox ? remove(field) : change(field));
                 }
+                isRepackaged ^= random.nextInt(4) == 0;
+                schema = schema();
+                Migration migration = Migration.to(schema);
+                for (UnaryOperator<Migration> step : steps) {
+                    migration = step.apply(migration);
+                }
+                chain.add(migration);
             }
             last = schema;
+        }
+
+        private UnaryOperator<Migration> remove(Field field) {
+            fields.remove(field);
+            hasRemoved = true;
+            return migration -> migration.drop(field.shortName());
+        }
+
+        private UnaryOperator<Migration> change(Field field) {
+            String older = field.shortName();
+            field.scalar = SCALARS.get(random.nextInt(SCALARS.size()));
+            field.kind = field.kind == Kind.SCALAR && random.nextInt(4) == 0 ? Kind.SCALARS : field.kind;
+            if (field.isChild() || field.isInBox || random.nextBoolean()) {
+                return migration -> migration;
+            }
+            field.number = nextNumber++;
+            field.isInBox = random.nextBoolean();
+            return field.isInBox ? migration -> migration.move(older, BOX + "." + field.name) : migration -> migration;
         }
 
         private static void addReachable(Descriptor type, List<FieldDescriptor> found) {
@@ -112,24 +173,30 @@ class MigrationPropertiesTest {
             for (int type = 0; type < TYPES; type++) {
                 List<String> declarations = new ArrayList<>(List.of("string id = 1"));
                 int owner = type;
+                List<String> boxed = new ArrayList<>();
                 fields.stream()
                         .filter(field -> field.owner == owner)
-                        .forEach(field -> declarations.add(field.declaration()));
+                        .forEach(field -> (field.isInBox ? boxed : declarations).add(field.declaration()));
+                file.message("Box" + type, boxed.toArray(String[]::new));
+                declarations.add(".t.Box" + type + " " + BOX + " = 10");
                 file.message(typeName(type), declarations.toArray(String[]::new));
             }
             Schema.Builder schema = file.schema().deepMerge(isDeep);
             for (Field field : fields) {
                 switch (field.kind) {
-                    case CONTAINER -> schema.child(field.fullName(), "id");
-                    case CHILD, CHILD_LIST -> schema.child(field.fullName());
+                    case CONTAINER -> schema.child("t." + field.shortName(), "id");
+                    case CHILD, CHILD_LIST -> schema.child("t." + field.shortName());
                     default -> {}
                 }
             }
-            return schema.build();
+            return isRepackaged ? MigratedTrees.repackaged(schema.build()) : schema.build();
         }
 
         Message message(Descriptor type, String id) {
-            Message.Builder message = DynamicMessage.newBuilder(type).setField(type.findFieldByNumber(1), id);
+            Message.Builder message = DynamicMessage.newBuilder(type);
+            if (type.findFieldByName("id") != null) {
+                message.setField(type.findFieldByName("id"), id);
+            }
             type.getFields().stream()
                     .filter(field -> field.getNumber() > 1 && (field.getNumber() == 9 || random.nextInt(3) > 0))
                     .forEach(field -> set(message, field));
@@ -143,14 +210,14 @@ class MigrationPropertiesTest {
                     continue;
                 }
                 Object value = switch (field.getJavaType()) {
-                    case STRING -> "v" + random.nextInt(1_000);
-                    case INT -> random.nextInt(1_000);
-                    default ->
+                    case MESSAGE ->
                         field.isMapField() ? entry(field.getMessageType(), id) : message(field.getMessageType(), id);
+                    default -> scalar(field, 1 + random.nextInt(1_000));
                 };
                 if (field.isRepeated()) {
                     message.addRepeatedField(field, value);
-                } else {
+                } else if (!(field.getName().equals(BOX)
+                        && ((Message) value).getAllFields().isEmpty())) {
                     message.setField(field, value);
                 }
             }
@@ -193,20 +260,51 @@ class MigrationPropertiesTest {
         return state.find("/**").map(FoundNode::path).toList();
     }
 
-    /** The model: the fields that a newer type still has. */
+    private static Object scalar(FieldDescriptor field, int number) {
+        return switch (field.getJavaType()) {
+            case INT -> number;
+            case LONG -> (long) number;
+            case DOUBLE -> (double) number;
+            default -> Integer.toString(number);
+        };
+    }
+
+    /** The model: the fields that a newer type still has, itself or in its box. */
     private static Message copy(Message message, Descriptor type) {
         Message.Builder copy = DynamicMessage.newBuilder(type);
-        message.getAllFields().forEach((old, value) -> {
-            FieldDescriptor field = type.findFieldByNumber(old.getNumber());
-            Function<Object, Object> each =
-                    one -> one instanceof Message inner ? copy(inner, field.getMessageType()) : one;
-            if (field != null) {
-                copy.setField(
-                        field,
-                        value instanceof List<?> list ? list.stream().map(each).toList() : each.apply(value));
-            }
-        });
+        FieldDescriptor box = type.findFieldByName(BOX);
+        Map<FieldDescriptor, Object> values = message.getAllFields();
+        values.keySet().stream()
+                .sorted(Comparator.comparing(old -> !old.getName().equals(BOX)))
+                .forEach(old -> {
+                    Object value = values.get(old);
+                    FieldDescriptor field = type.findFieldByName(old.getName());
+                    FieldDescriptor boxed =
+                            box == null ? null : box.getMessageType().findFieldByName(old.getName());
+                    if (field != null) {
+                        copy.setField(field, converted(value, field));
+                    } else if (boxed != null) {
+                        copy.setField(
+                                box,
+                                ((Message) copy.getField(box))
+                                        .toBuilder()
+                                                .setField(boxed, converted(value, boxed))
+                                                .build());
+                    }
+                });
         return copy.build();
+    }
+
+    private static Object converted(Object old, FieldDescriptor field) {
+        List<Object> values = (old instanceof List<?> list ? list : List.of(old))
+                .stream()
+                        .map(one -> one instanceof Message inner
+                                ? copy(inner, field.getMessageType())
+                                : field.getName().startsWith("f")
+                                        ? scalar(field, (int) Double.parseDouble(one.toString()))
+                                        : one)
+                        .toList();
+        return field.isRepeated() ? values : values.get(0);
     }
 
     /** Returns the hash of a new tree with a content, which would differ with any leftover or any other encoding. */
@@ -230,6 +328,7 @@ class MigrationPropertiesTest {
             ConfigSnapshot after = test.root.head();
             assertThat(after.commit().revision()).isEqualTo(revision(test.last, before.getDeep("/")));
             assertThat(test.root.at("before").getDeep("/").toByteString()).isEqualTo(content);
+            assertThat(test.root.diff("before", "main").changes()).isEmpty();
             for (String path : paths(after)) {
                 // A commit that changed only a dropped value in a list has set nothing that is left.
                 Map<String, Commit> earlier = new TreeMap<>(before.blame(path));
@@ -237,11 +336,13 @@ class MigrationPropertiesTest {
                     assertThat(commit.sequence())
                             .as("%s %s", path, field)
                             .isLessThanOrEqualTo(before.commit().sequence());
-                    if (after.schema()
-                                    .get(after.get(path), FieldPath.parse(field))
-                                    .value()
-                            instanceof String) {
-                        assertThat(commit).as("%s %s", path, field).isEqualTo(earlier.get(field));
+                    Object value = after.schema()
+                            .get(after.get(path), FieldPath.parse(field))
+                            .value();
+                    if (!test.hasRemoved || value instanceof String || value instanceof Number) {
+                        assertThat(commit)
+                                .as("%s %s", path, field)
+                                .isEqualTo(earlier.get(field.replace(BOX + ".", "")));
                     }
                 });
             }
@@ -317,11 +418,13 @@ class MigrationPropertiesTest {
                 test.edit(test.root);
                 Message content = test.root.getDeep("/");
 
-                assertThat(early.lostValues())
-                        .isEqualTo(test.root
-                                .prepareMigration(migration, nodes -> {})
-                                .lostValues());
-                assertThat(early.submit().commit().revision()).isEqualTo(revision(migration.schema(), content));
+                PreparedMigration late = test.root.prepareMigration(migration, nodes -> {});
+                assertThat(early.lostValues()).isEqualTo(late.lostValues());
+                assertThat(early.convertedValues()).isEqualTo(late.convertedValues());
+                RevisionId made = early.submit().commit().revision();
+                assertThat(test.root.getDeep("/").toString())
+                        .isEqualTo(copy(content, migration.schema().root()).toString());
+                assertThat(made).isEqualTo(revision(migration.schema(), content));
             }
         }
     }

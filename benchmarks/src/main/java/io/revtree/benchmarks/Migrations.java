@@ -1,5 +1,6 @@
 package io.revtree.benchmarks;
 
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.ConfigBranch;
@@ -21,7 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -31,7 +34,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Timeout;
 
-/** The removal of fields from a large tree in a small heap, beside its import. Each step opens the tree anew, as a command does. */
+/** The removal and conversion of fields in a large tree in a small heap, beside its import. Each step opens the tree anew, as a command does. */
 @Fork(
         value = 1,
         jvmArgs = {"-Xms1g", "-Xmx1g", Heap.COLLECTOR, Heap.PRE_TOUCH})
@@ -68,6 +71,12 @@ public class Migrations extends SideBySide {
         /** The slowest of these commits. */
         public double longestWaitMillis;
 
+        /** The conversion of a number that every child has to a text. */
+        public double convertMillis;
+
+        /** The diff from before that to a later commit, which converts the whole tree. */
+        public double diffMillis;
+
         /** The merge of a branch with ten edits from before all migrations. */
         public double mergeMillis;
 
@@ -79,16 +88,26 @@ public class Migrations extends SideBySide {
     }
 
     static Stream<Goal> goals() {
-        String name = "removing a field of 1000000 nodes in 1 GB, " + FreshStore.ROCKSDB + " ";
+        String name = "migrating 1000000 nodes in 1 GB, " + FreshStore.ROCKSDB + " ";
         Function<String, ToDoubleFunction<Figures>> counter = wanted -> figures ->
                 figures.counter("Migrations.besideImport", wanted, "store=" + FreshStore.ROCKSDB, "children=1000000");
-        ToDoubleFunction<Figures> ratio = figures -> counter.apply("dropMillis").applyAsDouble(figures)
-                / counter.apply("importMillis").applyAsDouble(figures);
+        Function<String, ToDoubleFunction<Figures>> ratio =
+                step -> figures -> counter.apply(step).applyAsDouble(figures)
+                        / counter.apply("importMillis").applyAsDouble(figures);
         return Stream.of(
                 new Goal(name + "their import", "ms", true, Double.NaN, counter.apply("importMillis")),
-                new Goal(name + "without values", "ms", true, Double.NaN, counter.apply("unusedMillis")),
-                new Goal(name + "with values", "ms", true, Double.NaN, counter.apply("dropMillis")),
-                new Goal(name + "that relative to the import", "times", true, 3, ratio),
+                new Goal(
+                        name + "removing a field without values",
+                        "ms",
+                        true,
+                        Double.NaN,
+                        counter.apply("unusedMillis")),
+                new Goal(name + "removing one with values", "ms", true, Double.NaN, counter.apply("dropMillis")),
+                new Goal(name + "that relative to the import", "times", true, 3, ratio.apply("dropMillis")),
+                new Goal(name + "converting a field", "ms", true, Double.NaN, counter.apply("convertMillis")),
+                new Goal(
+                        name + "the conversion relative to the import", "times", true, 3, ratio.apply("convertMillis")),
+                new Goal(name + "diff across the conversion", "ms", true, Double.NaN, counter.apply("diffMillis")),
                 new Goal(name + "beside a busy writer", "ms", true, Double.NaN, counter.apply("contendedMillis")),
                 new Goal(name + "longest wait meanwhile", "ms", true, Double.NaN, counter.apply("longestWaitMillis")),
                 new Goal(name + "merge of an older branch", "ms", true, Double.NaN, counter.apply("mergeMillis")),
@@ -118,9 +137,15 @@ public class Migrations extends SideBySide {
                 }
                 results.contendedMillis = migrating.join();
             }
+            results.convertMillis = millis(() -> migrate(
+                    tree,
+                    "vlan",
+                    (line, index) -> line.getFieldBuilder(index).setType(FieldDescriptorProto.Type.TYPE_STRING),
+                    migration -> migration));
             results.blameObjects = blameObjects(tree);
             try (ConfigRoot root = ConfigRoot.load(tree)) {
                 results.mergeMillis = millis(() -> root.merge("old", conflict -> MergeChoice.THEIRS));
+                results.diffMillis = millis(() -> root.diff("main~2", "main").count());
             }
         }
     }
@@ -174,22 +199,28 @@ public class Migrations extends SideBySide {
     }
 
     private static void remove(KvStore tree, String field) {
+        migrate(tree, field, DescriptorProto.Builder::removeField, migration -> migration.drop("Line." + field));
+    }
+
+    /** @param change changes the message of the children, given the position of a field in it */
+    private static void migrate(
+            KvStore tree,
+            String field,
+            ObjIntConsumer<DescriptorProto.Builder> change,
+            UnaryOperator<Migration> steps) {
         try (ConfigRoot root = ConfigRoot.load(tree)) {
             Schema stored = root.head().schema();
             FileDescriptorSet.Builder files = stored.files().toBuilder();
+            int index = stored.typesOf("/lines/*").get(0).findFieldByName(field).getIndex();
             files.getFileBuilderList().stream()
                     .flatMap(file -> file.getMessageTypeBuilderList().stream())
                     .filter(type -> type.getName().equals("Line"))
-                    .forEach(line -> line.removeField(line.getFieldList().stream()
-                            .map(FieldDescriptorProto::getName)
-                            .toList()
-                            .indexOf(field)));
-            root.migrate(
-                    Migration.to(Schema.of(files.build(), stored.toString())).drop("Line." + field));
+                    .forEach(line -> change.accept(line, index));
+            root.migrate(steps.apply(Migration.to(Schema.of(files.build(), stored.toString()))));
         }
     }
 
-    /** Counts on the state right after the second migration, so that the commits of the busy writer do not count. */
+    /** Counts across all migrations, and the commits of the busy writer. */
     private static long blameObjects(KvStore tree) {
         AtomicLong read = new AtomicLong();
         KvStore counting = new ForwardingStore(tree) {
@@ -200,7 +231,7 @@ public class Migrations extends SideBySide {
             }
         };
         try (ConfigRoot root = ConfigRoot.load(counting)) {
-            var state = root.at("main~" + (root.head().commit().sequence() - 3));
+            var state = root.head();
             read.set(0);
             var unused = state.blame("/lines/" + id(0));
             return read.get();

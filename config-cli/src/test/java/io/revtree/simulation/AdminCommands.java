@@ -3,6 +3,7 @@ package io.revtree.simulation;
 import static io.revtree.simulation.Installation.MAIN;
 import static io.revtree.simulation.Installation.PUSH;
 
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Migration;
@@ -15,9 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 
 /** The commands of the admin, and the outages. None of them may change a value, except that a migration drops some. */
 final class AdminCommands {
+    /** Another number changes all bytes of a field and none of its values, so any missed conversion shows as a lost value. */
+    private static final int RENUMBERED_FROM = 5_000;
+
     private final Installation product;
     private final AddressedDevices devices;
     private final ServedHistory history;
@@ -79,20 +84,30 @@ final class AdminCommands {
         String branch = step.chance("branch", 25) ? step.team().branch() : MAIN;
         List<String> left = new ArrayList<>(Cell.REMOVABLE_FIELDS);
         left.removeAll(product.removedFields(branch));
-        String field = step.choose("field", left);
+        boolean renumbers = step.chance("renumber", 50);
+        String field = step.choose("field", renumbers ? List.of("ip", "vlan", "note", "prof") : left);
         Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
         boolean pauses = step.chance("pause", 80) && reconcilers.status(PUSH).paused() == null;
-        String command = "revtree migrate --schema new.proto --drop Dev." + field + CheckedCalls.flags(branch, null);
+        String command = "revtree migrate --schema "
+                + (renumbers ? "renumbered-" + field + ".proto" : "new.proto --drop Dev." + field)
+                + CheckedCalls.flags(branch, null);
         log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
         Values before = product.plain(branch);
         if (pauses) {
             reconcilers.pause(PUSH, "admin");
         }
         try {
+            Schema stored = product.root().at(branch).schema();
             product.migrate(
                     branch,
-                    Migration.to(without(product.root().at(branch).schema(), field))
-                            .drop("Dev." + field));
+                    renumbers
+                            ? Migration.to(changed(
+                                    stored,
+                                    field,
+                                    (dev, index) ->
+                                            dev.getFieldBuilder(index).setNumber(RENUMBERED_FROM + step.number())))
+                            : Migration.to(changed(stored, field, DescriptorProto.Builder::removeField))
+                                    .drop("Dev." + field));
         } finally {
             if (pauses) {
                 reconcilers.resume(PUSH);
@@ -101,20 +116,20 @@ final class AdminCommands {
         if (!branch.equals(MAIN)) {
             withOwnSchema.add(branch);
         }
-        Intent.exactly(before.changesTo(
-                        before.mapped((cell, value) -> cell.field().equals(field) ? "" : value)))
+        Intent.exactly(before.changesTo(before.mapped(
+                        (cell, value) -> !renumbers && cell.field().equals(field) ? "" : value)))
                 .check(before, product.plain(branch));
         history.migrated();
     }
 
-    private static Schema without(Schema schema, String field) {
+    private static Schema changed(Schema schema, String field, ObjIntConsumer<DescriptorProto.Builder> change) {
         FileDescriptorSet.Builder files = schema.files().toBuilder();
         int index =
                 schema.typesOf("/sites/*/devs/*").get(0).findFieldByName(field).getIndex();
         files.getFileBuilderList().stream()
                 .flatMap(file -> file.getMessageTypeBuilderList().stream())
                 .filter(type -> type.getName().equals("Dev"))
-                .forEach(type -> type.removeField(index));
+                .forEach(type -> change.accept(type, index));
         return Schema.of(files.build(), "Net");
     }
 

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.Migration;
 import io.revtree.ReconcilerException;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.status.TargetStatus;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,17 @@ class MigrationsTest extends Campuses {
                         .toList()
                         .indexOf(field)));
         return Migration.to(Schema.of(files.build(), "campus.Campus")).drop(message + "." + field);
+    }
+
+    private static Schema retyped(String message, String field, FieldDescriptorProto.Type type) {
+        FileDescriptorSet.Builder files = Schema.of(Campus.getDefaultInstance()).files().toBuilder();
+        files.getFileBuilderList().stream()
+                .flatMap(file -> file.getMessageTypeBuilderList().stream())
+                .filter(each -> each.getName().equals(message))
+                .flatMap(each -> each.getFieldBuilderList().stream())
+                .filter(each -> each.getName().equals(field))
+                .forEach(each -> each.setType(type));
+        return Schema.of(files.build(), "campus.Campus");
     }
 
     private ConfigRoot shell() {
@@ -88,6 +101,67 @@ class MigrationsTest extends Campuses {
         assertThatThrownBy(() -> shell.migrate(dropping("Campus", "profiles")))
                 .hasMessageContaining("revtree pause push");
         assertThat(calls()).isEmpty();
+    }
+
+    @Test
+    void convertedTargetsStayAppliedAndTheirNextCallHasTheNewTypes() {
+        create(2).close();
+        ConfigRoot shell = shell();
+        List<String> inputs = new CopyOnWriteArrayList<>();
+        closing(Reconciler.builder(shell, "push", SWITCHES, Message.class)
+                .timeout(HANG)
+                .start(target -> {
+                    target.view().get("/profiles/office");
+                    Message applied = target.applied();
+                    inputs.add(name(target) + " " + target.isCertain() + " "
+                            + (applied == null ? "" : applied.toString().replaceAll("\\s+", " ")));
+                }));
+        arrived(shell);
+        inputs.clear();
+
+        // The bytes of the first one stay the same.
+        for (Schema next : List.of(
+                retyped("Switch", "vlan", FieldDescriptorProto.Type.TYPE_UINT64),
+                retyped("Profile", "mtu", FieldDescriptorProto.Type.TYPE_STRING),
+                retyped("Switch", "vlan", FieldDescriptorProto.Type.TYPE_STRING))) {
+            assertThatThrownBy(() -> shell.migrate(Migration.to(next))).hasMessageContaining("revtree pause push");
+            shell.reconcilers().pause("push", "anna");
+            shell.migrate(Migration.to(next));
+            assertThat(status(shell).due()).isZero();
+            shell.reconcilers().resume("push");
+            arrived(shell);
+        }
+        assertThat(inputs).isEmpty();
+
+        shell.setField(path("s1"), "vlan", "7");
+        arrived(shell);
+        shell.setField(path("s1"), "vlan", "8");
+        arrived(shell);
+        assertThat(inputs).containsExactly("s1 false name: \"s1\" vlan: \"1\" ", "s1 true name: \"s1\" vlan: \"7\" ");
+    }
+
+    @Test
+    void aTargetThatWasDueOrHasLostAValueIsDueAfterAConversion() {
+        ConfigRoot program = create(3);
+        program.setField(path("s2"), "profile", "lab");
+        Reconciler push = start(program);
+        arrived(program);
+        push.close();
+        setVlan(program, "s0", 7);
+        ConfigRoot shell = shell();
+        shell.reconcilers().pause("push", "anna");
+
+        shell.migrate(dropping("Switch", "profile"));
+        FileDescriptorSet.Builder files = shell.head().schema().files().toBuilder();
+        files.getFileBuilder(files.getFileCount() - 1)
+                .getMessageTypeBuilder(2)
+                .getFieldBuilder(1)
+                .setNumber(20);
+        shell.migrate(Migration.to(Schema.of(files.build(), "campus.Campus")));
+
+        assertThat(List.of("s0", "s1", "s2"))
+                .map(name -> status(shell, name).state())
+                .containsExactly(TargetStatus.State.DUE, TargetStatus.State.APPLIED, TargetStatus.State.DUE);
     }
 
     @Test

@@ -161,10 +161,10 @@ public final class Schemas {
 
     private BlobId compare(BlobId head) {
         TreeSchema theirs = read(head);
-        OutdatedTypes.check(program, theirs);
         if (isOwn) {
             checkEra(head);
         }
+        OutdatedTypes.check(program, theirs);
         // An older program never brings a removed field back.
         TreeSchema own = FieldRemoval.caughtUp(program, theirs);
         List<String> differences = TreeSchema.differences(theirs, own);

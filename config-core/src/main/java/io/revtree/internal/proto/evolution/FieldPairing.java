@@ -142,11 +142,12 @@ final class FieldPairing {
         }
     }
 
-    private static @Nullable FieldDescriptor counterpart(FieldDescriptor field, Versions types) {
+    private @Nullable FieldDescriptor counterpart(FieldDescriptor field, Versions types) {
         FieldDescriptor named = types.newer.findFieldByName(field.getName());
         FieldDescriptor numbered = types.newer.findFieldByNumber(field.getNumber());
+        FieldDescriptor namesake = numbered == null ? null : types.older.findFieldByName(numbered.getName());
         boolean isRenamed = numbered != null
-                && types.older.findFieldByName(numbered.getName()) == null
+                && (namesake == null || drops.contains(namesake))
                 && numbered.getType() == field.getType()
                 && numbered.isRepeated() == field.isRepeated();
         return named == null && isRenamed ? numbered : named;
