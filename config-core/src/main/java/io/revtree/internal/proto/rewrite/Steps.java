@@ -89,7 +89,7 @@ public final class Steps {
         Place to = step.getTo();
         List<String> parts = new ArrayList<>();
         if (!from.getNumbersList().equals(to.getNumbersList())) {
-            parts.add("moved to " + to.getPath() + " = " + to.getNumbers(to.getNumbersCount() - 1));
+            parts.add("moved to " + to.getPath() + " (field " + to.getNumbers(to.getNumbersCount() - 1) + ")");
         }
         if (from.getType() != to.getType() || from.getIsRepeated() != to.getIsRepeated()) {
             parts.add("from " + ValueSpelling.described(from) + " to " + ValueSpelling.described(to));
