@@ -13,8 +13,11 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.revtree.CorruptObjectException;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Schema;
+import io.revtree.UnreadableTreeException;
+import io.revtree.internal.bridge.SentSchemas;
 import io.revtree.service.json.BinaryValues;
 import java.io.IOException;
 import java.util.Base64;
@@ -49,10 +52,8 @@ final class ReceivedSchemas {
         if (answer instanceof JsonArray list) {
             list.forEach(this::learn);
         } else if (answer instanceof JsonObject object) {
-            if (object.get("@files") instanceof JsonPrimitive files) {
-                byId.computeIfAbsent(
-                        Answers.text(object, "@schema"),
-                        id -> define(Answers.text(object, "@root"), files.getAsString()));
+            if (object.get("@files") instanceof JsonPrimitive) {
+                byId.computeIfAbsent(Answers.text(object, "@schema"), id -> define(object));
             }
             // The values of a conflict are plain JSON, in which users choose the names.
             object.asMap().forEach((name, member) -> {
@@ -63,13 +64,26 @@ final class ReceivedSchemas {
         }
     }
 
-    private Known define(String root, String base64) {
+    private static Schema parse(JsonObject definition) throws InvalidProtocolBufferException {
+        if (definition.has("@stored")) {
+            try {
+                return SentSchemas.ofStoredForm(Base64.getDecoder().decode(Answers.text(definition, "@stored")));
+            } catch (UnreadableTreeException e) {
+                // The server is of a later release. Its files still serve to read and write the newest state.
+            }
+        }
+        FileDescriptorSet files =
+                FileDescriptorSet.parseFrom(Base64.getDecoder().decode(Answers.text(definition, "@files")));
+        return Schema.builder(files, Answers.text(definition, "@root"))
+                .anyTypes(files)
+                .build();
+    }
+
+    private Known define(JsonObject definition) {
         Schema schema;
         try {
-            FileDescriptorSet files =
-                    FileDescriptorSet.parseFrom(Base64.getDecoder().decode(base64));
-            schema = Schema.builder(files, root).anyTypes(files).build();
-        } catch (InvalidProtocolBufferException | InvalidSchemaException e) {
+            schema = parse(definition);
+        } catch (InvalidProtocolBufferException | InvalidSchemaException | CorruptObjectException e) {
             throw new JsonParseException(e);
         }
         Map<String, Descriptor> types = new HashMap<>();

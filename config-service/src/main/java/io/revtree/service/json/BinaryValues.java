@@ -4,6 +4,8 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.SentSchemas;
 import io.revtree.service.request.SchemaId;
 import java.io.IOException;
 import java.util.Base64;
@@ -18,7 +20,8 @@ import java.util.function.Function;
  *
  * <pre>{"@type": "access.Device", "@base64": "…", "@schema": "3f9a…", "@root": "access.Network", "@files": "…"}</pre>
  *
- * <p>{@code @root} and {@code @files} define the schema. They stand at its first use in an answer, unless the client has
+ * <p>{@code @root} and {@code @files} define the schema; one with migrations also has its stored form as {@code @stored}.
+ * They stand at its first use in an answer, unless the client has
  * named its id as known. So a server keeps nothing about a client. An instance writes one answer, and is not thread-safe.
  */
 public final class BinaryValues implements TreeJson.NodeWriter {
@@ -70,11 +73,16 @@ public final class BinaryValues implements TreeJson.NodeWriter {
     public String schemaMembers(JsonWriter out, Schema schema) throws IOException {
         String root = schema.root().getFullName();
         byte[] files = schema.files().toByteArray();
-        String id = SchemaId.of(root, files);
+        // Two schemas can differ in their migrations alone.
+        byte[] stored = Bridge.hasMigrations(schema) ? SentSchemas.storedForm(schema) : null;
+        String id = SchemaId.of(root, stored == null ? files : stored);
         out.name("@schema").value(id);
         if (known.add(id)) {
             out.name("@root").value(root);
             out.name("@files").value(Base64.getEncoder().encodeToString(files));
+            if (stored != null) {
+                out.name("@stored").value(Base64.getEncoder().encodeToString(stored));
+            }
         }
         return id;
     }

@@ -23,8 +23,10 @@ public final class OwnerAnnotations {
 
     private final OwnerOptions wanted;
     private final boolean hasRules;
+    private final boolean statesOff;
 
-    private OwnerAnnotations(OwnerOptions wanted) {
+    private OwnerAnnotations(OwnerOptions wanted, boolean statesOff) {
+        this.statesOff = statesOff;
         this.wanted = wanted;
         this.hasRules = wanted.has(OwnerOption.RULES);
     }
@@ -66,7 +68,15 @@ public final class OwnerAnnotations {
 
     /** Returns the files with an annotation for each option that is set, and with none for any other. */
     public static FileDescriptorSet write(FileDescriptorSet files, OwnerOptions wanted) {
-        OwnerAnnotations writer = new OwnerAnnotations(wanted);
+        return write(files, new OwnerAnnotations(wanted, false));
+    }
+
+    /** Returns the files with an annotation for each option that is set or stated to be off. */
+    public static FileDescriptorSet writeStated(FileDescriptorSet files, OwnerOptions wanted) {
+        return write(files, new OwnerAnnotations(wanted, true));
+    }
+
+    private static FileDescriptorSet write(FileDescriptorSet files, OwnerAnnotations writer) {
         FileDescriptorSet.Builder written = files.toBuilder();
         for (FileDescriptorProto.Builder file : written.getFileBuilderList()) {
             file.getMessageTypeBuilderList()
@@ -101,7 +111,7 @@ public final class OwnerAnnotations {
         UnknownFieldSet custom = plain.getUnknownFields();
         for (OwnerOption option : OwnerOption.values()) {
             if (option.target == target) {
-                custom = with(custom, option, wanted.get(new Slot(option, name)));
+                custom = with(custom, new Slot(option, name));
             }
         }
         if (!custom.equals(plain.getUnknownFields())) {
@@ -114,7 +124,15 @@ public final class OwnerAnnotations {
         }
     }
 
-    private UnknownFieldSet with(UnknownFieldSet custom, OwnerOption option, String value) {
+    private UnknownFieldSet with(UnknownFieldSet custom, Slot slot) {
+        OwnerOption option = slot.option();
+        String value = wanted.get(slot);
+        if (statesOff && value.equals(OwnerOption.OFF) && wanted.stated().contains(slot)) {
+            UnknownFieldSet.Field off = option.form == OwnerOption.Form.BOOL
+                    ? UnknownFieldSet.Field.newBuilder().addVarint(0).build()
+                    : option.encode(value);
+            return custom.toBuilder().addField(option.number, off).build();
+        }
         boolean isSet = !value.equals(OwnerOption.OFF);
         UnknownFieldSet.Field field = custom.getField(option.number);
         boolean isSplit = hasRules && field.getLengthDelimitedList().size() > 1;
