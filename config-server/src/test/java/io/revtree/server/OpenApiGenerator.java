@@ -15,6 +15,7 @@ import io.revtree.folder.FolderReport;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.Review;
+import io.revtree.service.SchemaReport;
 import io.revtree.service.access.Allowed;
 import io.revtree.service.access.Identity;
 import io.revtree.service.bind.Adapter;
@@ -56,7 +57,7 @@ final class OpenApiGenerator {
 
     /** The records that hand-written routes refer to, apart from those that the table has too. */
     private static final List<Class<?>> OUTSIDE_TABLE =
-            List.of(FirstChanges.class, FolderAnswer.class, Reference.class, DeletedBranch.class);
+            List.of(FirstChanges.class, FolderAnswer.class, SchemaReport.class, Reference.class, DeletedBranch.class);
 
     /** The types whose schemas are written by hand. */
     private static final Map<Class<?>, String> HAND_WRITTEN = Map.of(

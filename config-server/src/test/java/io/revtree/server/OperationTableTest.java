@@ -11,6 +11,7 @@ import io.revtree.ConfigChange;
 import io.revtree.Conflict;
 import io.revtree.Reference;
 import io.revtree.folder.ApplyOptions;
+import io.revtree.service.SchemaReport;
 import io.revtree.service.bind.Adapter;
 import io.revtree.service.bind.Member;
 import io.revtree.service.bind.NextPage;
@@ -52,6 +53,7 @@ class OperationTableTest {
             GET /v1/violations        Check
             GET /v1/references        ListReferences
             GET /v1/schema            GetSchema
+            POST /v1/schema           ChangeSchema
             POST /v1/parse            none: it reads JSON and YAML for editors
             POST /v1/seal             Seal
             GET /v1/log               Log
@@ -154,6 +156,8 @@ class OperationTableTest {
                         type.answer(),
                         TREE.findMethodByName(type.served().rpc()).getOutputType()));
         bind(FolderAnswer.class, TreeProtos.ApplyResponse.getDescriptor());
+        bind(SchemaReport.class, TreeProtos.ChangeSchemaResponse.getDescriptor());
+        bound.add(TreeProtos.ChangeSchemaResponse.getDescriptor().findFieldByName("result"));
         bind(Reference.class, TreeProtos.Reference.getDescriptor());
 
         assertThat(unbound()).isEmpty();
@@ -227,7 +231,7 @@ class OperationTableTest {
         } else {
             assertThat(value.getJavaType().name())
                     .as(name)
-                    .isEqualToIgnoringCase(type.isPrimitive() ? type.getName() : "string");
+                    .isEqualToIgnoringCase(type.isPrimitive() || type == Long.class ? type.getSimpleName() : "string");
         }
     }
 }

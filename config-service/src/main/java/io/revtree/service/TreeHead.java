@@ -8,9 +8,11 @@ import io.revtree.UnexpectedChangeException;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 
 /** The newest state of a branch when it was asked for. A front end reads a request by its schema, and then writes. */
 public interface TreeHead extends TreeState {
@@ -30,6 +32,16 @@ public interface TreeHead extends TreeState {
      * @throws RequestException if the request makes no sense, or one of its conditions does not hold
      */
     Outcome write(Write write, WriteOptions options);
+
+    /**
+     * Upgrades the schema of the branch or migrates it, as one commit, or previews that. Only admins may.
+     *
+     * @param progress receives the number of nodes that a migration has read so far; a server tells none
+     * @throws RuleViolationException if values break a rule or do not fit their new types; a dry run returns the violations instead
+     * @throws UnexpectedChangeException if the change is not the expected one
+     * @throws RequestException if the options have a deadline
+     */
+    SchemaOutcome changeSchema(SchemaWrite write, WriteOptions options, LongConsumer progress);
 
     /**
      * Merges the files of a folder into the branch, as one commit, or previews that. In a conflict, the tree is "ours" and the

@@ -147,7 +147,8 @@ public final class GrpcHandler extends Handler.Wrapper {
     /** Returns the greatest size of a message. A caller who may not write gets room for a large one only to plan. */
     private int bytesMax(String method, Permit permit) {
         boolean mayWrite = permit.writesAnywhere();
-        if (mayWrite ? TreeMethods.WITH_NODES.contains(method) : method.equals(TreeMethods.PLAN)) {
+        boolean isSchema = permit.isAdmin() && method.equals(TreeMethods.CHANGE_SCHEMA);
+        if (isSchema || (mayWrite ? TreeMethods.WITH_NODES.contains(method) : method.equals(TreeMethods.PLAN))) {
             return limits.body().bytesMax();
         }
         return mayWrite && MERGES.contains(method) ? MERGE_BYTES_MAX : PARAMETER_BYTES_MAX;

@@ -46,7 +46,9 @@ final class ReceivedMessage {
                 ? "send the edits in several calls"
                 : TreeMethods.WITH_NODES.contains(method)
                         ? "divide the files among folders with other names and patterns"
-                        : "only Commit, Plan and Apply take large messages";
+                        : method.equals(TreeMethods.CHANGE_SCHEMA)
+                                ? "a schema needs the role admin, and must be within the limit for bodies"
+                                : "only Commit, Plan and Apply take large messages";
         return new BodyLimit.Form("message", remedy, ReceivedMessage::length);
     }
 

@@ -25,6 +25,7 @@ import io.revtree.service.request.RequestException;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.ApplyRequest;
 import io.revtree.v1.TreeProtos.BlameRequest;
+import io.revtree.v1.TreeProtos.ChangeSchemaRequest;
 import io.revtree.v1.TreeProtos.CheckRequest;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.DeleteRefRequest;
@@ -72,6 +73,7 @@ final class TreeMethods {
     static final String SERVICE = DECLARED.getFullName();
     static final String COMMIT = fullName("Commit");
     static final String PLAN = fullName("Plan");
+    static final String CHANGE_SCHEMA = fullName("ChangeSchema");
 
     /** The methods whose messages have nodes, and can be as large as a body of HTTP. */
     static final Set<String> WITH_NODES = Set.of(COMMIT, PLAN, fullName("Apply"));
@@ -110,6 +112,7 @@ final class TreeMethods {
                         "Apply",
                         ApplyRequest.getDefaultInstance(),
                         (call, request) -> Writes.apply(call, request, false)),
+                write(Role.ADMIN, "ChangeSchema", ChangeSchemaRequest.getDefaultInstance(), Writes::changeSchema),
                 write("Seal", SealRequest.getDefaultInstance(), Writes::seal),
                 write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
                 write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),

@@ -20,6 +20,7 @@ import io.revtree.server.message.RecordMessages;
 import io.revtree.server.message.RequestFields;
 import io.revtree.server.message.TreeMessages;
 import io.revtree.service.FolderOutcome;
+import io.revtree.service.SchemaOutcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
@@ -31,12 +32,15 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.NodeValues;
 import io.revtree.v1.TreeProtos;
 import io.revtree.v1.TreeProtos.ApplyRequest;
 import io.revtree.v1.TreeProtos.ApplyResponse;
+import io.revtree.v1.TreeProtos.ChangeSchemaRequest;
+import io.revtree.v1.TreeProtos.ChangeSchemaResponse;
 import io.revtree.v1.TreeProtos.CommitRequest;
 import io.revtree.v1.TreeProtos.CommitResult;
 import io.revtree.v1.TreeProtos.DeleteRefRequest;
@@ -98,6 +102,33 @@ final class Writes {
             return RecordMessages.filled(ApplyResponse.newBuilder(), FolderAnswer.of(applied, options.changesMax()))
                     .build();
         });
+    }
+
+    static ChangeSchemaResponse changeSchema(Exchange call, ChangeSchemaRequest request) {
+        return withOptions(call, request, false, (head, options) -> {
+            SchemaWrite write = SchemaWrite.of(
+                    head.schema(),
+                    request.hasFiles() ? request.getFiles() : null,
+                    optional(request.getRoot()),
+                    request.getReplacesKey(),
+                    request.hasMigration() ? steps(request.getMigration()) : null);
+            SchemaOutcome changed = head.changeSchema(write, options, nodes -> {});
+            return RecordMessages.filled(ChangeSchemaResponse.newBuilder(), changed.report())
+                    .setResult(TreeMessages.result(changed.outcome()))
+                    .build();
+        });
+    }
+
+    private static SchemaWrite.MigrationSteps steps(TreeProtos.MigrationSteps steps) {
+        RequestFields.refuseUnknown(steps);
+        return new SchemaWrite.MigrationSteps(
+                steps.getDropsList(),
+                steps.getMovesList().stream()
+                        .map(move -> new SchemaWrite.FieldMove(move.getField(), move.getTo()))
+                        .toList(),
+                steps.getMapsList().stream()
+                        .map(map -> new SchemaWrite.ValueMapping(map.getField(), map.getFrom(), map.getTo()))
+                        .toList());
     }
 
     private static Folder folder(ApplyRequest request, TreeState head) {

@@ -140,7 +140,7 @@ record Answers(ReceivedSchemas schemas) {
             return value.getAsBoolean();
         } else if (type == int.class) {
             return value.getAsInt();
-        } else if (type == long.class) {
+        } else if (type == long.class || type == Long.class) {
             return value.getAsLong();
         } else if (type == Message.class) {
             return node(value);

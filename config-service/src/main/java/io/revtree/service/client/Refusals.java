@@ -76,7 +76,9 @@ record Refusals(String server, Answers answers) {
                     + (Set.of("/v1/plan", "/v1/apply").contains(request.route())
                             ? "; a folder is one request, so raise the limits of the server,"
                                     + " or divide the files among folders with other names and patterns"
-                            : "; a command is one request, so import or edit a smaller part of the tree"));
+                            : request.route().equals("/v1/schema")
+                                    ? "; a schema is one request, so raise the limits of the server"
+                                    : "; a command is one request, so import or edit a smaller part of the tree"));
         }
         if (status == 414) {
             return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);

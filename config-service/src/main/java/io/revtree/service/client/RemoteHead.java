@@ -8,10 +8,14 @@ import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
+import io.revtree.service.SchemaOutcome;
+import io.revtree.service.SchemaReport;
 import io.revtree.service.TreeHead;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 
 /** The newest state of a served branch, and the writes to that branch. Thread-safe. */
 final class RemoteHead extends RemoteState implements TreeHead {
@@ -50,6 +54,16 @@ final class RemoteHead extends RemoteState implements TreeHead {
         return connection.json(
                 requests.of(route, folder, how, options, branch),
                 answer -> new FolderOutcome(outcome(answer, options), answers.read(FolderReport.class, answer)));
+    }
+
+    @Override
+    public SchemaOutcome changeSchema(SchemaWrite write, WriteOptions options, LongConsumer progress) {
+        return connection.json(
+                requests.of(write, options, branch),
+                answer -> new SchemaOutcome(
+                        answers.read(Outcome.class, answer),
+                        answers.schemas().named(answer),
+                        answers.read(SchemaReport.class, answer)));
     }
 
     private Outcome outcome(JsonObject answer, WriteOptions options) {

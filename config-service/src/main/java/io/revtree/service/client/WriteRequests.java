@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.MergeChoice;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
+import io.revtree.internal.bridge.SentSchemas;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.json.FolderJson;
@@ -14,11 +15,13 @@ import io.revtree.service.request.Choices;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.Base64;
 import java.util.Locale;
 
 /**
@@ -46,6 +49,22 @@ record WriteRequests(JsonCodec codec) {
                 .withAll(WriteParameters.of(branch, options, Integer.MAX_VALUE))
                 .withAll(how)
                 .body(body(options, out -> FolderJson.folderMembers(out, folder, codec)));
+    }
+
+    /** Returns the request that changes the schema. It can read the whole tree before it answers. */
+    ApiRequest of(SchemaWrite write, WriteOptions options, String branch) {
+        byte[] files = SentSchemas.statedFiles(write.schema()).toByteArray();
+        return post("schema")
+                .withAll(WriteParameters.of(branch, options, options.changesMax()))
+                .withoutTimeout()
+                .body(body(options, out -> {
+                    out.name("files").value(Base64.getEncoder().encodeToString(files));
+                    out.name("root").value(write.schema().root().getFullName());
+                    out.name("replaces_key").value(SentSchemas.replacesKey(write.schema()));
+                    if (write.migration() != null) {
+                        TreeJson.PLAIN.member(out, "migration", write.migration());
+                    }
+                }));
     }
 
     private static ApiRequest route(Write write) {

@@ -25,6 +25,7 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
+import io.revtree.service.SchemaOutcome;
 import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
 import io.revtree.service.filter.FolderRights;
@@ -33,6 +34,7 @@ import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.review.ProposalBranches;
@@ -52,6 +54,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,6 +153,15 @@ final class RootHead extends SnapshotState implements TreeHead {
                         snapshot.commit().id(),
                         options,
                         (name, own) -> write.apply(name.equals(branch()) ? this : heads.apply(name), own));
+    }
+
+    @Override
+    public SchemaOutcome changeSchema(SchemaWrite write, WriteOptions options, LongConsumer progress) {
+        filter.permit().requireAdmin("change the schema");
+        SchemaCommit commit = new SchemaCommit(root, schema(), write, options, progress);
+        BiFunction<RootHead, WriteOptions, Outcome> run =
+                (head, own) -> commit.run(head.target(head.guard(own), own), own, head::end);
+        return commit.reporting(isProposing(options) ? propose(options, run) : run.apply(this, options));
     }
 
     @Override
