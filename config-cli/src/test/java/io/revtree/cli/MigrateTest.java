@@ -2,15 +2,8 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
-import io.revtree.server.AccessFile;
-import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
-import io.revtree.server.TestServers;
-import io.revtree.server.TokenFile;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -230,7 +223,7 @@ class MigrateTest {
         done("apply", files);
         done("set", "/devs/a", "note=hotfix");
 
-        assertThat(dropLegacy().err()).contains("these folders may have removed fields: config");
+        assertThat(dropLegacy().err()).contains("these folders may have removed or converted fields: config");
         done("prune", "--last", "1", "--grace", "0s");
 
         assertThat(revtree.run("plan", files).err()).contains("has no field legacy");
@@ -275,52 +268,85 @@ class MigrateTest {
 
         assertThat(done("access", "check", access.toString()).err())
                 .contains("/modems/** leads into net.Root.modems, which a migration has removed");
-        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
-        CommandLineRun anna = new CommandLineRun(folder)
-                .with("REVTREE_STORE", "")
-                .with("REVTREE_TOKEN", tokens.add("anna", Role.WRITE));
-        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
-                ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = TestServers.builder(root)
-                        .port(0)
-                        .tokens(tokens)
-                        .access(AccessFile.open(access, root))
-                        .start()) {
-            anna.with("REVTREE_SERVER", server.uri().toString());
+        try (ServedStore served = new ServedStore(revtree, access)) {
+            CommandLineRun anna = served.shell("anna", Role.WRITE);
             anna.run("set", "/devs/b", "note=mine").commit();
             assertThat(anna.run("set", "/devs/a", "note=mine").code()).isEqualTo(1);
-            anna.run("migrate", "--schema", without()).fails(2, "needs the store itself");
         }
     }
 
     @Test
-    void aProposedBranchShowsItsMigrationAsAChangeOfTheSchemaAndNeedsApprovalForProtectedNodes() throws IOException {
+    void onlyAdminsChangeTheSchemaAtAServerWithoutAnAccessFile() throws IOException {
         init();
-        done("branch", "next");
-        done("migrate", "--schema", without("modem"), "--drop", "modems", "--drop", "modem", "--branch", "next");
-        done("set", "/devs/b", "note=moved on");
-        Path access = revtree.file("access.yaml", "{rules: [], protect: [{branch: main, paths: ['/modems/**']}]}");
-        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
-        String anna = tokens.add("anna", Role.ADMIN);
-        String ben = tokens.add("ben", Role.ADMIN);
-        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
-                ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = TestServers.builder(root)
-                        .port(0)
-                        .tokens(tokens)
-                        .access(AccessFile.open(access, root))
-                        .start()) {
-            revtree.with("REVTREE_STORE", "")
-                    .with("REVTREE_SERVER", server.uri().toString())
-                    .with("REVTREE_TOKEN", anna);
+        String schema = without("telnet");
+        try (ServedStore served = new ServedStore(revtree, null)) {
+            CommandLineRun writer = served.shell("anna", Role.WRITE);
+            writer.run("migrate", "--schema", schema, "--drop", "telnet", "--propose")
+                    .fails(1, "needs admin");
+            assertThat(writer.run("schema", "--deep-merge", "--dry-run").err()).contains("needs admin");
 
-            assertThat(refusal("merge", "next")).contains("/modems/m", "protected");
-            done("propose", "next", "-m", "no modems");
+            CommandLineRun admin = served.shell("ada", Role.ADMIN);
+            admin.run("migrate", "--schema", schema, "--key-file", key).fails(2, "leave out --key-file");
+            assertThat(admin.run("migrate", "--schema", schema, "--drop", "telnet")
+                            .code())
+                    .isZero();
+            assertThat(served.root.refresh().commit().author()).isEqualTo("ada");
+        }
+    }
+
+    @Test
+    void filesWithAnotherPackageNeedTheNewRoot() {
+        init();
+        String renamed = PROTO.replace("package net;", "package net.v2;");
+        String remedy = "revtree migrate --schema FILE --root net.v2.Root";
+        String same = revtree.file("net.proto", renamed).toString();
+        String other = revtree.file("net2.proto", renamed).toString();
+
+        revtree.run("schema", "--schema", same).fails(1, "lack the root message net.Root", remedy);
+        revtree.run("migrate", "--schema", same).fails(1, remedy);
+        revtree.run("migrate", "--schema", other).fails(1, remedy);
+
+        done("migrate", "--schema", other, "--root", "net.v2.Root");
+        assertThat(done("schema", "--all").out()).contains("package net.v2;").doesNotContain("package net;");
+    }
+
+    @Test
+    void valuesThatDoNotFitAreListedAndNeedAMap() {
+        init();
+        String schema = revtree.file(
+                        "net.proto",
+                        PROTO.replace("string legacy", "int32 legacy").replace("!= ''", "!= 0"))
+                .toString();
+
+        assertThat(refusal("migrate", "--schema", schema, "--dry-run"))
+                .contains("net.Dev.legacy", "/devs/a", "/devs/b", "--map")
+                .doesNotContain("--keep-violations");
+        assertThat(done("migrate", "--schema", schema, "--map", "legacy:x=1", "--map", "legacy:y=2")
+                        .out())
+                .contains("net.Dev.legacy: 2 values converted");
+    }
+
+    @Test
+    void aMigrationOfProtectedNodesIsProposedAndShownAsAChangeOfTheSchema() throws IOException {
+        init();
+        String schema = without("modem");
+        Path access = revtree.file("access.yaml", "{rules: [], protect: [{branch: main, paths: ['/modems/**']}]}");
+        try (ServedStore served = new ServedStore(revtree, access)) {
+            revtree = served.shell("anna", Role.ADMIN);
+            assertThat(refusal("migrate", "--schema", schema, "--drop", "modems", "--drop", "modem"))
+                    .contains("/modems/m", "protected", "--propose");
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(done("migrate", "--schema", schema, "--drop", "modems", "--drop", "modem", "--propose")
+                                .out()
+                                .lines())
+                        .endsWith("1");
+            }
+            done("set", "/devs/b", "note=moved on");
             assertThat(done("proposals", "1").out())
                     .contains("- field net.Dev.modem")
                     .doesNotContain("/devs/a");
             assertThat(refusal("land", "1")).contains("1 more approval");
-            revtree.with("REVTREE_TOKEN", ben);
+            revtree = served.shell("ben", Role.ADMIN);
             String change = done("proposals", "1").out().replaceFirst("(?s).*\nchange (\\w+).*", "$1");
             done("approve", "1", "--expect", change);
             done("land", "1");
@@ -336,25 +362,16 @@ class MigrateTest {
         done("branch", "next");
         done("migrate", "--schema", without("modem"), "--drop", "modems", "--drop", "modem", "--branch", "next");
         Path access = revtree.file("access.yaml", "rules: [{who: ['token:anna'], read: ['/modems/m']}]");
-        TokenFile tokens = new TokenFile(folder.resolve("tokens"));
-        revtree.with("REVTREE_STORE", "").with("REVTREE_TOKEN", tokens.add("anna", Role.READ));
-        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
-                ConfigRoot root = ConfigRoot.load(store);
-                RevtreeServer server = TestServers.builder(root)
-                        .port(0)
-                        .tokens(tokens)
-                        .access(AccessFile.open(access, root))
-                        .start();
-                RunningCommand watch = revtree.with(
-                                "REVTREE_SERVER", server.uri().toString())
+        try (ServedStore served = new ServedStore(revtree, access);
+                RunningCommand watch = served.shell("anna", Role.READ)
                         .start(
                                 "watch",
                                 "/modems/*",
                                 "--from",
-                                root.at("main~2").commit().id().toString())) {
+                                served.root.at("main~2").commit().id().toString())) {
             watch.awaitPrinted("ADD");
 
-            root.merge("next");
+            served.root.merge("next");
 
             watch.awaitPrinted("REMOVE");
             assertThat(watch.printed()).doesNotContain("hidden");

@@ -158,7 +158,6 @@ class ServerOptionTest {
     @ValueSource(
             strings = {
                 "init --schema a.proto --root A",
-                "schema --schema a.proto",
                 "backup somewhere",
                 "copy --from memory: --to memory:",
                 "prune --last 1",

@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
+import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
 import io.revtree.cli.EarlierRelease;
@@ -55,6 +56,7 @@ class ShellParityTest {
             "merging",
             "values",
             "schemas",
+            "upgrading",
             "pruned",
             "large",
             "rules",
@@ -75,7 +77,6 @@ class ShellParityTest {
             "access",
             "keygen",
             "rekey",
-            "migrate",
             "copy",
             "backup",
             "prune",
@@ -91,27 +92,6 @@ class ShellParityTest {
     /** The options that choose a door or its caller, or that a command does not act on itself. */
     private static final Set<String> OTHER_OPTIONS =
             Set.of("--store", "--server", "--token-file", "--key-file", "--author", "--help", "--stacktrace");
-
-    /** The options with which {@code schema} needs the store itself. */
-    private static final Set<String> UPGRADE_OPTIONS = Set.of(
-            "--schema",
-            "--include",
-            "--child",
-            "--deep-merge",
-            "--no-deep-merge",
-            "--merge-key",
-            "--rules",
-            "--no-rules",
-            "--refers-to",
-            "--unique",
-            "--no-unique",
-            "--secret",
-            "--no-secret",
-            "--seal-with",
-            "--keep-violations",
-            "--ignore-rules",
-            "--dry-run",
-            "--expect");
 
     /** The options that many commands have from one place, so that a line with any of these commands covers them. */
     private static final Set<String> SHARED_OPTIONS = Set.of(
@@ -166,6 +146,21 @@ class ShellParityTest {
     void bothShellsProposeAndLandAlike() throws IOException {
         caller = "ada";
         run("proposing");
+    }
+
+    @Test
+    void bothShellsUpgradeAndMigrateAlike() throws IOException {
+        inputs.put("one.pub", Keyring.generate(folder.resolve("one.key")).publicKey());
+        inputs.put("two.pub", Keyring.generate(folder.resolve("two.key")).publicKey());
+        inputs.put(
+                "next/app.proto",
+                Stage.schemaWith("string owner = 20; message Scale { int32 weight = 1; } Scale scale = 21;")
+                        .replace("package app;", "package next;")
+                        .replace("string vendor = 5;", "")
+                        .replace("int32 replicas", "string replicas")
+                        .replace("double weight = 12;", ""));
+        caller = "ada";
+        run("upgrading");
     }
 
     @Test
@@ -257,11 +252,13 @@ class ShellParityTest {
                         "(?m)(?<=^  |^      |^  -\\w, )--?[a-z][a-z-]*+(?!,)",
                         shell.run(command, "--help").out())) {
                     softly.assertThat(OTHER_OPTIONS.contains(option)
-                                    || (command.equals("schema") && UPGRADE_OPTIONS.contains(option))
                                     || lines.stream()
                                             .anyMatch(words -> words.contains(option)
                                                     && (words.get(1).equals(command)
-                                                            || SHARED_OPTIONS.contains(option))))
+                                                            || SHARED_OPTIONS.contains(option)
+                                                            || (command.equals("migrate")
+                                                                    && words.get(1)
+                                                                            .equals("schema")))))
                             .as("a script has %s %s", command, option)
                             .isTrue();
                 }

@@ -81,6 +81,15 @@ public abstract class ServiceCommand extends TreeCommand {
         }
     }
 
+    /** Opens the tree for a commit, or for its dry run. A store gets certain keys instead of those in the key file. */
+    protected final TreeConnection openToCommit(Author author, KeyFileOption key, boolean isDryRun, Keyring keyring) {
+        refuseAtServer(author);
+        return open(isDryRun ? null : author.name(terminal()), key, terminal -> {
+            Keyring unused = key.readForCommit(terminal); // refuses an unusable file
+            return keyring;
+        });
+    }
+
     private void refuseAtServer(Author author) {
         if (author.isGiven() && address() instanceof ServerAddress) {
             throw usage("at a server, the owner of the token is the author; leave out --author");

@@ -73,6 +73,11 @@ public final class SchemaSources {
         return FileDescriptorSet.newBuilder().addAllFile(found.values()).build();
     }
 
+    /** Returns whether a file of the last schema was given or compiled, and not only kept from the older version. */
+    public boolean hasRead(String name) {
+        return sources.containsKey(name);
+    }
+
     /** Reads files that come with the compiler, with all that they import. */
     public FileDescriptorSet readStandard(List<String> names) {
         ProtoSources standard = new ProtoSources(List.of(), List.of(), Set.of());

@@ -1,42 +1,47 @@
 package io.revtree.cli.admin.schema;
 
-import io.revtree.CommitOptions;
-import io.revtree.CommitOutcome;
-import io.revtree.ConfigObserver;
-import io.revtree.ConfigRoot;
-import io.revtree.Migration;
-import io.revtree.PreparedMigration;
 import io.revtree.Schema;
-import io.revtree.cli.command.OpenTree;
-import io.revtree.cli.command.StoreCommand;
+import io.revtree.Violation;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.SchemaLines;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.folder.FolderStatus;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.service.SchemaOutcome;
+import io.revtree.service.SchemaReport.RememberedFolder;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.SchemaWrite;
+import io.revtree.service.request.SchemaWrite.FieldMove;
+import io.revtree.service.request.SchemaWrite.MigrationSteps;
+import io.revtree.service.request.SchemaWrite.ValueMapping;
 import io.revtree.service.text.Text;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code migrate} command, which stores a schema without some fields, and removes their values. */
+/** The {@code migrate} command, which changes the schema and converts the data in one commit. */
 @Command(
         name = "migrate",
         description = {
-            "Give the branch a schema without some fields, and remove their values.",
+            "Give the branch a schema that removes, converts or moves fields.",
             "History stays: old commits read as before, and older branches still merge. Each change is printed as a line, then"
-                    + " the number of values in each removed field, and then the commit's id."
+                    + " the numbers of converted and dropped values, and then the commit's id. Options name fields as the stored"
+                    + " schema does."
         },
         footer = {
             "",
             "Examples:",
             "  revtree migrate --schema network.proto --dry-run",
-            "  revtree migrate --schema network.proto --drop Device.legacy"
+            "  revtree migrate --schema network.proto --drop Device.legacy",
+            "  revtree migrate --schema network.proto --move Device.asn=bgp.asn --map Device.mode:trunk=MODE_TRUNK",
+            "  revtree migrate --schema network.proto --root access.v2.Network --propose"
         })
-public final class MigrateCommand extends StoreCommand {
+public final class MigrateCommand extends ServiceCommand {
 
     @Option(
             names = "--schema",
@@ -47,16 +52,33 @@ public final class MigrateCommand extends StoreCommand {
     private List<Path> files = List.of();
 
     @Option(
+            names = "--root",
+            paramLabel = "MESSAGE",
+            description = "The root's message with its package, if that has another name.")
+    private @Nullable String root;
+
+    @Option(
             names = "--drop",
             paramLabel = "FIELD",
-            description =
-                    "Give up the values of a removed field: Message.field, as the stored schema names it. Can be repeated.")
+            description = "Give up the values of a removed field: Message.field. Can be repeated.")
     private List<String> drops = List.of();
+
+    @Option(
+            names = "--move",
+            paramLabel = "FIELD=PLACE",
+            description = "Move the values of a field within their node: Device.asn=bgp.asn. Can be repeated.")
+    private List<String> moves = List.of();
+
+    @Option(
+            names = "--map",
+            paramLabel = "FIELD:OLD=NEW",
+            description = "Replace one value of a field: Device.mode:trunk=MODE_TRUNK. Can be repeated.")
+    private List<String> maps = List.of();
 
     @Option(
             names = {"-m", "--message"},
             paramLabel = "TEXT",
-            description = "The message of the commit; by default it names the removed fields.")
+            description = "The message of the commit; by default it names the steps.")
     private @Nullable String message;
 
     @Mixin
@@ -65,66 +87,86 @@ public final class MigrateCommand extends StoreCommand {
     @Override
     protected void run(Output out) {
         change.check();
-        try (OpenTree tree = OpenTree.load(
-                change.isDryRun ? store().urlToRead() : store().urlToWrite(),
-                branch(),
-                change.author.name(terminal()),
-                change.keyFile.readForCommit(terminal()),
-                new ConfigObserver() {})) {
-            migrate(tree.root(), out);
+        MigrationSteps steps = new MigrationSteps(
+                drops,
+                moves.stream().map(this::move).toList(),
+                maps.stream().map(this::mapping).toList());
+        try (TreeConnection tree = openToCommit(change.author, change.keyFile, change.isDryRun)) {
+            Schema stored = tree.head().schema();
+            Schema newer = change.compile(stored, files, root, terminal(), doubt -> {
+                throw new CommandFault(doubt);
+            });
+            if (stored.sealingKey() == null) {
+                change.secrets.checkKeyOf(newer);
+            }
+            change.noteIdle(stored, newer, this::note);
+            SchemaOutcome changed = change.end(
+                    () -> request(tree.head(), new SchemaWrite(newer, steps), out),
+                    MigrateCommand::remedy,
+                    this::landed,
+                    this::nextCommand,
+                    terminal(),
+                    out);
+            noteFolders(stored, changed);
         }
     }
 
-    private void migrate(ConfigRoot root, Output out) {
-        Schema stored = root.head().schema();
-        Schema newer = change.compile(stored, files, terminal());
-        Schema result = Bridge.CORE.migrated(stored, newer, drops);
-        change.secrets.checkKeyOf(result);
-        Bridge.changes(stored, result).forEach(line -> out.line(line.toString()));
-        out.flush();
-        change.noteIdle(stored, newer, this::note);
-        change.secrets.noteSensitiveFields(result, this::note);
-
-        Migration migration = Migration.to(newer);
-        for (String field : drops) {
-            migration = migration.drop(field);
+    private FieldMove move(String argument) {
+        int equals = argument.indexOf('=');
+        if (equals < 1 || equals == argument.length() - 1) {
+            throw usage("--move " + argument + " does not have the form Message.field=place");
         }
-        CommitOptions options = change.commitOptions();
-        PreparedMigration prepared = root.with(message == null ? options : options.message(message))
-                .prepareMigration(
-                        migration,
-                        new ProgressPrinter<Long>(terminal(), count -> Text.count(count, "node", "nodes") + " read")
-                                ::accept);
-        Map<String, Long> lost = prepared.lostValues();
-        lost.forEach((field, count) -> out.line(field + ": " + Text.count(count, "value", "values")));
-        if (!lost.isEmpty() && !Bridge.hasMigrations(stored)) {
-            out.flush();
+        return new FieldMove(argument.substring(0, equals), argument.substring(equals + 1));
+    }
+
+    private ValueMapping mapping(String argument) {
+        int colon = argument.indexOf(':');
+        int equals = argument.lastIndexOf('=');
+        if (colon < 1 || equals < colon) {
+            throw usage("--map " + argument + " does not have the form Message.field:old=new");
+        }
+        return new ValueMapping(
+                argument.substring(0, colon), argument.substring(colon + 1, equals), argument.substring(equals + 1));
+    }
+
+    /** Makes the request, and prints its steps and counts. */
+    private SchemaOutcome request(TreeHead head, SchemaWrite write, Output out) {
+        SchemaOutcome changed = head.changeSchema(
+                write,
+                change.writeOptions(message),
+                new ProgressPrinter<Long>(terminal(), count -> Text.count(count, "node", "nodes") + " read")::accept);
+        SchemaLines.print(changed.outcome().changes().schema(), out);
+        changed.report().converted().forEach((field, count) -> out.line(counted(field, count) + " converted"));
+        changed.report().dropped().forEach((field, count) -> out.line(counted(field, count)));
+        out.flush();
+        change.secrets.noteSensitiveFields(changed.schema(), this::note);
+        if (Bridge.hasMigrations(changed.schema()) && !Bridge.hasMigrations(head.schema())) {
             note(
                     "programs of release 0.3 and earlier cannot read a schema with migrations; any that still runs fails on this"
                             + " branch from this commit on, and commits nothing");
         }
-
-        CommitOutcome outcome = change.end(
-                prepared,
-                violations -> "Mend the data first, or give --keep-violations",
-                this::landed,
-                terminal(),
-                out);
-        out.flush();
-        if (outcome != null && outcome.kind() != CommitOutcome.Kind.UNCHANGED) {
-            noteFolders(root, Bridge.renames(stored, result), !lost.isEmpty());
-        }
+        return changed;
     }
 
-    private void noteFolders(ConfigRoot root, boolean renames, boolean removes) {
-        List<String> names = root.folders().list().stream()
-                .map(FolderStatus::name)
-                .distinct()
-                .toList();
-        if (!names.isEmpty() && (renames || removes)) {
-            note("the files of these folders may have " + (removes ? "removed fields" : "the old names") + ": "
+    private static String counted(String field, long count) {
+        return field + ": " + Text.count(count, "value", "values");
+    }
+
+    private static String remedy(List<Violation> violations) {
+        return violations.stream().anyMatch(violation -> violation.rule().equals("migration"))
+                ? "Mend the data first, or give the new values with --map FIELD:OLD=NEW"
+                : "Mend the data first, or give --keep-violations";
+    }
+
+    private void noteFolders(Schema stored, SchemaOutcome changed) {
+        List<String> names =
+                changed.report().folders().stream().map(RememberedFolder::name).toList();
+        boolean migrates = Bridge.bringsMigration(stored, changed.schema());
+        if (!names.isEmpty() && (migrates || Bridge.renames(stored, changed.schema()))) {
+            note("the files of these folders may have " + (migrates ? "removed or converted fields" : "the old names")
+                    + ": "
                     + String.join(", ", names) + "; export each again, with revtree export --dir DIR"
-                    + (renames ? " --force" : ""));
+                    + (migrates ? "" : " --force"));
         }
     }
 }

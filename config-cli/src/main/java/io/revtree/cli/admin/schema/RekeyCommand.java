@@ -14,10 +14,13 @@ import io.revtree.cli.command.StoreCommand;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.folder.FolderStatus;
+import io.revtree.service.root.RootService;
 import io.revtree.service.text.Text;
 import io.revtree.spi.SecretCipher;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -105,7 +108,10 @@ public final class RekeyCommand extends StoreCommand {
                         note(
                                 "no key was added, since the file had a newer one; if the file has leaked, run rekey again");
                     }
-                    SecretNotes.afterResealing(root, branch(), this::note);
+                    List<String> folders = root.folders().list().stream()
+                            .map(FolderStatus::name)
+                            .toList();
+                    SecretNotes.afterResealing(new RootService(root, false), branch(), folders, this::note);
                 }
             }
         } catch (RuleViolationException e) {

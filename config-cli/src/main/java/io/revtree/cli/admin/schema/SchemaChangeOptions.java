@@ -1,11 +1,7 @@
 package io.revtree.cli.admin.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import io.revtree.ChangeId;
-import io.revtree.CommitOptions;
-import io.revtree.CommitOutcome;
-import io.revtree.ConfigPreview;
-import io.revtree.PreparedCommit;
+import io.revtree.Commit;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.UnexpectedChangeException;
@@ -15,6 +11,7 @@ import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.cli.command.KeyFileOption;
+import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
@@ -22,12 +19,23 @@ import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.UsageFault;
 import io.revtree.internal.bridge.StoredFiles;
+import io.revtree.service.Outcome;
+import io.revtree.service.Proposal;
+import io.revtree.service.SchemaOutcome;
+import io.revtree.service.request.Choices;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.SchemaWrite;
+import io.revtree.service.request.WriteOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,6 +57,16 @@ final class SchemaChangeOptions {
 
     @Option(names = "--dry-run", description = "Only print what the newer version changes, and the id of that change.")
     boolean isDryRun;
+
+    @Option(
+            names = "--propose",
+            description = "Commit on a new branch, open a proposal for it, and print the id of the proposal.")
+    private boolean proposes;
+
+    @Option(
+            names = "--override",
+            description = "Change protected paths without a review; the commit's message says so.")
+    private boolean overrides;
 
     @Mixin
     MergeOptions merging = new MergeOptions();
@@ -87,6 +105,8 @@ final class SchemaChangeOptions {
     /** Returns whether an option is given that only a commit needs. */
     boolean needsCommit() {
         return isDryRun
+                || proposes
+                || overrides
                 || expect.id() != null
                 || keepViolations.isGiven()
                 || ignoreRules.isGiven()
@@ -95,27 +115,53 @@ final class SchemaChangeOptions {
 
     /** Refuses options that contradict each other or have the wrong form. */
     void check() {
+        if (proposes && overrides) {
+            throw new UsageFault("--override skips the review that --propose asks for; give one of them");
+        }
         List<ChildDeclaration> unused = ChildDeclaration.parse(children);
         merging.check();
         rules.check();
         secrets.check();
     }
 
-    /** Compiles the newer version of a stored schema; without files, from the stored ones. */
-    Schema compile(Schema stored, List<Path> files, Terminal terminal) {
+    /**
+     * Compiles the newer version of a stored schema; without files, from the stored ones.
+     *
+     * @param root the full name of the root's message; null for the stored one
+     * @param doubts receives the words for files that seem to have renamed the root, although none is named
+     */
+    Schema compile(Schema stored, List<Path> files, @Nullable String root, Terminal terminal, Consumer<String> doubts) {
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
-        FileDescriptorSet set = files.isEmpty()
-                ? stored.files()
-                : new SchemaSources(new Protoc(terminal.environment())).read(files, includes, stored.files());
-        Schema.Builder builder = Schema.builder(set, stored.toString()).anyTypes(set);
+        FileDescriptorSet set = files.isEmpty() ? stored.files() : read(stored, files, root, terminal, doubts);
+        Schema.Builder builder = SchemaWrite.builder(stored, set, root);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
         rules.addTo(builder);
         secrets.addTo(builder);
-        Schema newer = builder.childrenOf(stored).build();
+        Schema newer = builder.build();
         Set<String> known = new StoredFiles(stored.files()).childFields();
         declared.stream().filter(child -> !known.contains(child.field())).forEach(child -> child.checkEffect(newer));
         return newer;
+    }
+
+    private FileDescriptorSet read(
+            Schema stored, List<Path> files, @Nullable String root, Terminal terminal, Consumer<String> doubts) {
+        String rootFile = stored.root().getFile().getName();
+        // Stored files that no given one replaces are kept, but a renamed root must not stay behind as a type for an
+        // Any.
+        boolean keepsRoot = root == null || root.equals(stored.root().getFullName());
+        FileDescriptorSet older = FileDescriptorSet.newBuilder()
+                .addAllFile(stored.files().getFileList().stream()
+                        .filter(file -> keepsRoot || !file.getName().equals(rootFile))
+                        .toList())
+                .build();
+        SchemaSources sources = new SchemaSources(new Protoc(terminal.environment()));
+        FileDescriptorSet set = sources.read(files, includes, older);
+        String namesake = root == null && !sources.hasRead(rootFile) ? SchemaWrite.namesakeOfRoot(stored, set) : null;
+        if (namesake != null) {
+            doubts.accept(SchemaWrite.lackOfRoot(stored, namesake));
+        }
+        return set;
     }
 
     /** Tells of the declarations of a newer version that have no effect. */
@@ -126,46 +172,49 @@ final class SchemaChangeOptions {
         }
     }
 
-    CommitOptions commitOptions() {
-        ChangeId expected = expect.id();
-        CommitOptions options = CommitOptions.standard();
-        options = expected == null ? options : options.expect(expected);
-        options = keepViolations.isGiven() ? options.keepViolations() : options;
-        return ignoreRules.isGiven() ? options.ignoreRules() : options;
+    /** Returns the options of a write whose outcome shows no changes of nodes. */
+    WriteOptions writeOptions(@Nullable String message) {
+        return new WriteOptions(message, isDryRun, expect.id(), Choices.NONE, 0, null)
+                .waiving(ignoreRules.isGiven(), keepViolations.isGiven())
+                .by(Passage.of(overrides, proposes));
     }
 
     /**
-     * Commits or previews a change, and prints the id of the commit or the violations.
+     * Commits, proposes or previews a change, and prints the id of the commit or the proposal, or else the violations.
      *
      * @param remedy returns what to do about violations
-     * @param landed receives the words for a commit that was made
-     * @return the outcome; null for a dry run
+     * @param landed receives the words for a commit or a proposal that was made
+     * @param nextCommand completes a command that the user can type
      */
-    @Nullable
-    CommitOutcome end(
-            PreparedCommit change,
+    SchemaOutcome end(
+            Supplier<SchemaOutcome> change,
             Function<List<Violation>, String> remedy,
             Consumer<String> landed,
+            UnaryOperator<String> nextCommand,
             Terminal terminal,
             Output out) {
         try {
             out.flush();
+            SchemaOutcome changed = change.get();
+            Outcome outcome = changed.outcome();
+            Proposal proposal = outcome.proposal();
+            Commit commit = outcome.commit();
             if (isDryRun) {
-                ConfigPreview preview = change.preview();
-                ExpectOption.tell(preview.changeId(), terminal);
-                if (!preview.violations().isEmpty()) {
-                    throw new RuleViolationException(preview.violations(), preview.violationCount());
-                }
-                return null;
-            }
-            CommitOutcome outcome = change.submit();
-            if (outcome.kind() == CommitOutcome.Kind.UNCHANGED) {
+                out.flush();
+                checkPreview(changed, terminal);
+            } else if (proposal != null) {
+                landed.accept("proposal " + proposal.id() + " is open");
+                out.line(Long.toString(proposal.id()));
+                out.flush();
+                terminal.errorLine("revtree: " + ProposalLines.opened(proposal, nextCommand));
+            } else if (commit == null) {
                 terminal.errorLine("revtree: nothing changed");
             } else {
-                landed.accept("commit " + outcome.commit().id() + " was made");
-                out.line(outcome.commit().id().toString());
+                landed.accept("commit " + commit.id() + " was made");
+                out.line(commit.id().toString());
             }
-            return outcome;
+            out.flush();
+            return changed;
         } catch (RuleViolationException e) {
             e.violations().forEach(new ViolationLines(out)::print);
             out.flush();
@@ -173,6 +222,23 @@ final class SchemaChangeOptions {
         } catch (UnexpectedChangeException e) {
             ExpectOption.tell(e.preview().changeId(), terminal);
             throw e;
+        } catch (RequestException e) {
+            if (e.reason() != RequestException.Reason.PROTECTED) {
+                throw e;
+            }
+            throw new CommandFault(e.getMessage() + " with --propose, or skip the review with --override", e);
+        }
+    }
+
+    private static void checkPreview(SchemaOutcome changed, Terminal terminal) {
+        Outcome preview = changed.outcome();
+        ExpectOption.tell(preview.changeId(), terminal);
+        if (!preview.violations().isEmpty()) {
+            throw new RuleViolationException(preview.violations(), preview.violationCount());
+        }
+        String refusal = changed.report().refusal();
+        if (refusal != null) {
+            throw new CommandFault(refusal);
         }
     }
 }

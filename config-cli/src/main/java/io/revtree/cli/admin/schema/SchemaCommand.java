@@ -2,12 +2,11 @@ package io.revtree.cli.admin.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.revtree.CommitId;
-import io.revtree.CommitOutcome;
-import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Keyring;
+import io.revtree.RuleViolationException;
 import io.revtree.Schema;
+import io.revtree.UnexpectedChangeException;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
@@ -17,21 +16,21 @@ import io.revtree.cli.proto.SchemaSources;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.folder.FolderStatus;
-import io.revtree.folder.Folders;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.service.Outcome;
+import io.revtree.service.SchemaOutcome;
+import io.revtree.service.SchemaReport.RememberedFolder;
+import io.revtree.service.TreeHead;
 import io.revtree.service.folder.FileSchemas;
 import io.revtree.service.proto.SchemaText;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.text.Text;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -46,7 +45,7 @@ import picocli.CommandLine.Parameters;
         name = "schema",
         description = {
             "Print the schema of the tree as .proto text, or give the branch a newer version.",
-            "A newer version has all that the older one has, under any names; migrate removes fields. Each change is printed as a line, and then the commit's id."
+            "A newer version has all that the older one has, under any names; migrate removes and converts fields. Each change is printed as a line, and then the commit's id."
         },
         footer = {
             "",
@@ -147,7 +146,7 @@ public final class SchemaCommand extends ServiceCommand {
         }
         change.check();
         if (changes()) {
-            upgrade(storeFor(files.isEmpty() ? "a change of the schema" : "schema --schema"), out);
+            upgrade(out);
         } else if (jsonSchema != null) {
             printJsonSchema(new FileSchemas(stored()), jsonSchema.isEmpty() ? "/" : jsonSchema, out);
         } else {
@@ -242,70 +241,66 @@ public final class SchemaCommand extends ServiceCommand {
         }
     }
 
-    private void upgrade(StoreAddress address, Output out) {
+    private void upgrade(Output out) {
         Schema stored = stored();
-        Schema newer = change.compile(stored, files, terminal());
+        Schema newer = change.compile(stored, files, null, terminal(), this::note);
         Schema result = stored.upgradedTo(newer);
         change.secrets.checkKeyOf(result);
         SecretNotes sealing = new SecretNotes(stored, result);
-        String branch = Objects.requireNonNullElse(namedBranch(), StoreAddress.MAIN);
-        Keyring keyring = keyringFor(stored);
-        try (KvStore store = KvStores.open(change.isDryRun ? address.urlToRead() : address.urlToWrite());
-                ConfigRoot root = withKeyring(ConfigRoot.builder(store, newer), keyring)
-                        .branch(branch)
-                        .author(change.author.name(terminal()))
-                        .load()) {
-            if (ConfigRoot.formatVersion(store) > 1) {
-                noteLockedOut(stored, result);
-            }
+        try (TreeConnection tree = open(stored)) {
             stored.changesTo(newer).forEach(out::line);
             change.noteIdle(stored, newer, this::note);
             if (!files.isEmpty() || change.secrets.isGiven()) {
                 change.secrets.noteSensitiveFields(result, this::note);
             }
-            CommitOutcome outcome = change.end(
-                    root.with(change.commitOptions()).prepareUpgradeSchema(message),
-                    sealing::remedy,
+            SchemaOutcome changed = change.end(
+                    () -> request(tree.head(), newer, result),
+                    violations -> sealing.remedy(violations, address() instanceof StoreAddress),
                     this::landed,
+                    this::nextCommand,
                     terminal(),
                     out);
-            out.flush();
-            if (outcome == null) {
+            Outcome outcome = changed.outcome();
+            if (outcome.isPreviewed() || outcome.proposal() != null) {
                 sealing.tellPlanned(this::note);
-            } else {
-                sealing.tellCommitted(root, branch, outcome, this::note);
-                if (Bridge.renames(stored, result)) {
-                    noteFolders(root.folders(), outcome.commit().id());
-                }
+                return;
+            }
+            List<RememberedFolder> folders = changed.report().folders();
+            sealing.tellCommitted(tree, outcome.commit(), folders, this::note);
+            if (Bridge.renames(stored, result)) {
+                folders.forEach(this::noteOldNames);
             }
         }
     }
 
-    /** Tells how to bring new names to the files of each folder. */
-    private void noteFolders(Folders folders, CommitId commit) {
-        folders.list().stream()
-                .map(FolderStatus::name)
-                .distinct()
-                .forEach(name -> note("the files of the folder " + name
-                        + " may have the old names; rename them there, or export it again with --force"
-                        + folders.patterns(name, commit).stream()
-                                .map(pattern -> " --split '" + pattern + "'")
-                                .collect(Collectors.joining())));
-    }
-
-    /** Returns the keys that open the stored secrets: those of --seal-with if they do, else those of --key-file. */
-    private @Nullable Keyring keyringFor(Schema stored) {
-        Keyring named = change.keyFile.readForCommit(terminal());
+    /** Opens the tree with the keys of --seal-with if they open the stored secrets, else with those of --key-file. */
+    private TreeConnection open(Schema stored) {
         Keyring sealing = change.secrets.keyringWith(stored.sealingKey());
-        if (sealing != null) {
-            return sealing;
-        }
-        change.keyFile.noteIfUseless(stored, this::note);
-        return named;
+        return sealing == null
+                ? openToCommit(change.author, change.keyFile, change.isDryRun)
+                : openToCommit(change.author, change.keyFile, change.isDryRun, sealing);
     }
 
-    private static ConfigRoot.Builder withKeyring(ConfigRoot.Builder root, @Nullable Keyring keyring) {
-        return keyring == null ? root : root.keyring(keyring);
+    /** Makes the request. The note on older programs waits for it, because a tree of format version 1 refuses what would lock them out. */
+    private SchemaOutcome request(TreeHead head, Schema newer, Schema result) {
+        try {
+            SchemaOutcome changed =
+                    head.changeSchema(new SchemaWrite(newer, null), change.writeOptions(message), nodes -> {});
+            noteLockedOut(head.schema(), result);
+            return changed;
+        } catch (RuleViolationException | UnexpectedChangeException e) {
+            noteLockedOut(head.schema(), result);
+            throw e;
+        }
+    }
+
+    /** Tells how to bring new names to the files of a folder. */
+    private void noteOldNames(RememberedFolder folder) {
+        note("the files of the folder " + folder.name()
+                + " may have the old names; rename them there, or export it again with --force"
+                + folder.patterns().stream()
+                        .map(pattern -> " --split '" + pattern + "'")
+                        .collect(Collectors.joining()));
     }
 
     /** Tells of the programs that cannot write the branch any longer. */

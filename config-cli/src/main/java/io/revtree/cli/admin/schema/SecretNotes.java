@@ -1,14 +1,17 @@
 package io.revtree.cli.admin.schema;
 
-import io.revtree.CommitOutcome;
-import io.revtree.ConfigRoot;
+import io.revtree.Commit;
 import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.SecretChanges;
 import io.revtree.Violation;
-import io.revtree.folder.FolderStatus;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.service.SchemaReport.RememberedFolder;
+import io.revtree.service.TreeService;
+import io.revtree.service.request.RefKind;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The notes on what a change of secrets or of their key leaves as it was: history, other branches and exported files. */
 final class SecretNotes {
@@ -36,11 +39,17 @@ final class SecretNotes {
         }
     }
 
-    /** Tells the same after the commit, and what is left to do. */
-    void tellCommitted(ConfigRoot root, String branch, CommitOutcome outcome, Consumer<String> notes) {
+    /**
+     * Tells the same after the commit, and what is left to do.
+     *
+     * @param commit null if nothing has changed
+     */
+    void tellCommitted(
+            TreeConnection tree, @Nullable Commit commit, List<RememberedFolder> folders, Consumer<String> notes) {
         tellPlanned(notes);
-        boolean hasSealed =
-                !result.secretFields().isEmpty() && !root.diff(outcome).isEmpty();
+        boolean hasSealed = !result.secretFields().isEmpty()
+                && commit != null
+                && !tree.service().summary(commit, null, 1).isEmpty();
         if (hasSealed && changes.marked().isEmpty() && !changes.hasOtherKey()) {
             // New fields and types had values as unknown bytes.
             tellOfHistory(
@@ -50,20 +59,24 @@ final class SecretNotes {
                     notes);
         }
         if (hasSealed) {
-            afterResealing(root, branch, notes);
+            afterResealing(
+                    tree.service(),
+                    tree.branch(),
+                    folders.stream().map(RememberedFolder::name).toList(),
+                    notes);
         } else if (!changes.isEmpty()) {
-            tellOfOtherBranches(root, branch, notes);
+            tellOfOtherBranches(tree.service(), tree.branch(), notes);
         }
     }
 
     /** Returns what to do about the violations that refuse the upgrade. */
-    String remedy(List<Violation> violations) {
+    String remedy(List<Violation> violations, boolean isOnStore) {
         String oldKey = changes.hasOtherKey() ? stored.sealingKey() : null;
         return oldKey != null
                         && violations.stream()
                                 .anyMatch(violation -> violation.rule().equals("secret"))
                 ? "Sealing anew needs the key " + Keyring.idOf(oldKey)
-                        + ": give its file with --key-file. If that key is"
+                        + (isOnStore ? ": give its file" : ": start the server") + " with --key-file. If that key is"
                         + " lost, give --keep-violations, and set the secrets again"
                 : "Mend the data first, or give --keep-violations";
     }
@@ -76,20 +89,17 @@ final class SecretNotes {
     }
 
     /** Tells what is left to do after a commit has sealed values of a branch, for the first time or with another key. */
-    static void afterResealing(ConfigRoot root, String branch, Consumer<String> notes) {
-        tellOfOtherBranches(root, branch, notes);
-        List<String> folders =
-                root.folders().list().stream().map(FolderStatus::name).toList();
-
+    static void afterResealing(TreeService tree, String branch, List<String> folders, Consumer<String> notes) {
+        tellOfOtherBranches(tree, branch, notes);
         notes.accept("exported files have the secrets as they were; export them again"
                 + (folders.isEmpty() ? "" : ". The tree knows these folders: " + String.join(", ", folders)));
     }
 
     /** Names the branches whose secrets or key differ from those of one branch. */
-    private static void tellOfOtherBranches(ConfigRoot root, String branch, Consumer<String> notes) {
-        Schema schema = root.branch(branch).head().schema();
-        List<String> differing = root.branches().entrySet().stream()
-                .filter(other -> !root.at(other.getValue().id().toString())
+    private static void tellOfOtherBranches(TreeService tree, String branch, Consumer<String> notes) {
+        Schema schema = tree.head(branch).schema();
+        List<String> differing = tree.refs(RefKind.BRANCH).entrySet().stream()
+                .filter(other -> !tree.at(other.getValue().id().toString())
                         .schema()
                         .secretChangesTo(schema)
                         .isEmpty())
