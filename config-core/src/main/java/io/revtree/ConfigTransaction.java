@@ -291,7 +291,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /** See {@link Bridge#recall}. */
-    Message recall(String path, String revision) {
+    Message recall(String path, FieldPath field, String revision) {
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
         return repository.reading(from, () -> {
@@ -307,7 +307,14 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }
             ForwardConversion conversion = conversions.between(from.schema(), schema);
             UnfitValues unfit = new UnfitValues();
-            Node old = conversion == null ? stored : conversion.ownFields(then, at, stored, unfit);
+            Node old = conversion == null
+                    ? stored
+                    : conversion.ownFields(then, at, stored, effect -> {
+                        if (effect instanceof ForwardConversion.Rewritten each
+                                && each.value().isNear(field.toString())) {
+                            unfit.accept(each);
+                        }
+                    });
             unfit.refuseAny(UnfitValues.OF_HISTORY);
             if (!(worktree.filter() instanceof EditSealer sealer)) {
                 return old.message();

@@ -60,7 +60,7 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
-    public Message recall(ConfigTransaction transaction, String path, String revision) {
-        return transaction.recall(path, revision);
+    public Message recall(ConfigTransaction transaction, String path, FieldPath field, String revision) {
+        return transaction.recall(path, field, revision);
     }
 }

@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.revtree.internal.proto.schema.OutdatedTypes;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTrace;
 import io.revtree.internal.proto.value.ValueTypes;
@@ -63,7 +64,11 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
             NestedValue node = NestedValue.of(types, own).refusingChildren(place);
             first.compareAndSet(null, node);
             ValueTrace.requireSameElements(at.toString(), place, Objects.requireNonNull(first.get()), node);
-            return node.toEdit(place).replacedBy(value);
+            NestedValue old = node.toEdit(place);
+            if (tree().context().era() > 0) {
+                OutdatedTypes.checkValue(value, old.field(), types.root().migrations());
+            }
+            return old.replacedBy(value);
         };
         Message unused = compute(at, change, strict);
     }

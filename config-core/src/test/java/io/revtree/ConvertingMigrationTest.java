@@ -141,6 +141,52 @@ class ConvertingMigrationTest extends MigratedTrees {
     }
 
     @Test
+    void aMoveNeverDisplacesAMemberOfAOneof() {
+        String[] nested = {"Dev: .t.Bgp bgp = 20", "Bgp: oneof peer string addr = 1"};
+        program(schema(nested)).put("/devs/b", dev(schema(nested), "{id: b, note: n, bgp: {addr: i}}"));
+        Migration joining = Migration.to(schema(nested[0], nested[1], "Bgp: oneof peer string host = 2", "-note"))
+                .move("note", "bgp.host");
+
+        assertThatThrownBy(() -> root.migrate(joining)).hasMessageContainingAll("/devs/b note", "whose oneof has");
+    }
+
+    @Test
+    void aFieldTakesTheNameOfOneThatIsDropped() {
+        root.migrate(Migration.to(schema("-legacy", "-note", "Dev: string legacy = 2"))
+                .drop("legacy"));
+
+        assertThat(text(root, "/devs/b")).isEqualTo("{id:b,legacy:n}");
+    }
+
+    @Test
+    void anAnyInAnAnyIsConvertedAndOneOfALackingTypeIsRefused() {
+        root.put(
+                "/devs/c",
+                dev(
+                        FIRST,
+                        "{id: c, extra: {'@type': 'x/google.protobuf.Any', value: {'@type': 'x/t.Route', metric: 3}}}"));
+        root.migrate(Migration.to(schema("-metric", "Route: sint32 metric = 2")));
+        assertThat(text(root, "/devs/c")).contains("metric:3");
+
+        root.put("/devs/c", dev(root.head().schema(), "{id: c, extra: {'@type': 'x/t.Bgp'}}"));
+        FileDescriptorSet.Builder files = FIRST.files().toBuilder();
+        files.getFileBuilder(1).removeMessageType(3);
+        assertThatThrownBy(() -> root.migrate(Migration.to(Schema.of(files.build(), "t.Root"))))
+                .hasMessageContainingAll("/devs/c extra", "holds a t.Bgp");
+    }
+
+    @Test
+    void historyIsConvertedAsTheHeadWasIfAMoveFollowsARemoval() {
+        Schema nested = schema("Dev: .t.Bgp bgp = 20", "Bgp: string gone = 1", "Bgp: string name = 2");
+        program(nested).put("/devs/c", dev(nested, "{id: c, bgp: {gone: g, name: n}}"));
+        root.migrate(Migration.to(schema("Dev: .t.Bgp bgp = 20", "Bgp: string name = 2"))
+                .drop("gone"));
+        root.migrate(Migration.to(schema("Dev: .t.Bgp bgp = 20")).move("Dev.bgp.name", "note"));
+
+        assertThat(root.diff("main~2", "main").changes()).isEmpty();
+    }
+
+    @Test
     void aFieldFollowsItsNameToAnotherNumberAndFreesTheOldOne() {
         root.migrate(Migration.to(schema("-legacy", "Dev: string legacy = 20")));
 
@@ -215,8 +261,10 @@ class ConvertingMigrationTest extends MigratedTrees {
                 Migration.to(schema("-legacy", "-note", "Dev: string legacy = 2", "Dev: string note = 3")),
                 "freed that number");
         assertRefused(
-                Migration.to(schema("-legacy", "Dev: oneof address string legacy = 20")),
+                Migration.to(schema("-legacy", "Dev: oneof address string legacy = 3"))
+                        .map("note", "n", "m"),
                 "the oneof t.Dev.address joins");
+        assertRefused(Migration.to(FIRST).map("Dev.extra.type_url", "a", "b"), "holds for all messages of a type");
         assertRefused(
                 Migration.to(schema("-legacy", "Dev: enum.t.Mode legacy = 3")).map("legacy", "x", "X"),
                 "MODE_UNSET, MODE_X");

@@ -121,6 +121,36 @@ class HistoryAcrossConversionsTest extends MigratedTrees {
     }
 
     @Test
+    void aDecisionForTheOlderSideIsRefusedIfThatHasAValueThatDoesNotFit() {
+        root.setField("/devs/c", "legacy", "junk");
+        root.branch("work", "main").setField("/devs/c", "note", "work");
+        root.remove("/devs/c");
+        root.migrate(MIGRATION);
+
+        assertThatThrownBy(() -> root.merge("work", conflict -> MergeChoice.THEIRS))
+                .hasMessageContainingAll("/devs/c legacy", "'junk'");
+        root.merge("work", conflict -> MergeChoice.OURS);
+        assertThat(root.exists("/devs/c")).isFalse();
+    }
+
+    @Test
+    void aMessageOfAnOldCommitIsNotWrittenBackUnconverted() {
+        Schema next = schema("-metric", "Route: sint32 metric = 2");
+        root.migrate(Migration.to(next));
+
+        for (ConfigRoot writer : List.of(root, program(next))) {
+            ConfigSnapshot before = writer.at("main~1");
+            assertThatThrownBy(() -> writer.put("/devs/a", before.getDeep("/devs/a")))
+                    .hasMessageContaining("t.Route.metric has another type");
+            assertThatThrownBy(() -> writer.setField(
+                            "/devs/b",
+                            "routes",
+                            before.getField("/devs/a", "routes").value()))
+                    .hasMessageContaining("t.Route.metric has another type");
+        }
+    }
+
+    @Test
     void revertCherryPickAndRestoreConvertOnce() {
         root.setField("/devs/b", "legacy", "x");
         old.setField("/devs/c", "legacy", "x");

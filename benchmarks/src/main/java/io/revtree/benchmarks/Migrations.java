@@ -74,7 +74,7 @@ public class Migrations extends SideBySide {
         /** The conversion of a number that every child has to a text. */
         public double convertMillis;
 
-        /** The diff from before that to a later commit, which converts the whole tree. */
+        /** The diff from an older branch across that, which converts the whole tree. */
         public double diffMillis;
 
         /** The merge of a branch with ten edits from before all migrations. */
@@ -127,16 +127,6 @@ public class Migrations extends SideBySide {
             }
             results.unusedMillis = millis(() -> remove(tree, "plan"));
             results.dropMillis = millis(() -> remove(tree, "address"));
-            try (ConfigRoot writer = ConfigRoot.load(tree, Depot.getDefaultInstance())) {
-                CompletableFuture<Double> migrating =
-                        CompletableFuture.supplyAsync(() -> millis(() -> remove(tree, "description")));
-                while (!migrating.isDone()) {
-                    Side commit = new Side();
-                    commit.time(1, () -> editOne(writer, children));
-                    results.longestWaitMillis = Math.max(results.longestWaitMillis, commit.millis());
-                }
-                results.contendedMillis = migrating.join();
-            }
             results.convertMillis = millis(() -> migrate(
                     tree,
                     "vlan",
@@ -144,8 +134,23 @@ public class Migrations extends SideBySide {
                     migration -> migration));
             results.blameObjects = blameObjects(tree);
             try (ConfigRoot root = ConfigRoot.load(tree)) {
+                results.diffMillis = millis(() -> root.diff("old", "main").count());
+            }
+            try (ConfigRoot writer = ConfigRoot.load(tree)) {
+                CompletableFuture<Double> migrating =
+                        CompletableFuture.supplyAsync(() -> millis(() -> remove(tree, "description")));
+                while (!migrating.isDone()) {
+                    Side commit = new Side();
+                    commit.time(
+                            1,
+                            () -> writer.setField(
+                                    "/lines/" + id(random.nextInt(children)), "vlan", "v" + random.nextInt()));
+                    results.longestWaitMillis = Math.max(results.longestWaitMillis, commit.millis());
+                }
+                results.contendedMillis = migrating.join();
+            }
+            try (ConfigRoot root = ConfigRoot.load(tree)) {
                 results.mergeMillis = millis(() -> root.merge("old", conflict -> MergeChoice.THEIRS));
-                results.diffMillis = millis(() -> root.diff("main~2", "main").count());
             }
         }
     }
@@ -220,7 +225,6 @@ public class Migrations extends SideBySide {
         }
     }
 
-    /** Counts across all migrations, and the commits of the busy writer. */
     private static long blameObjects(KvStore tree) {
         AtomicLong read = new AtomicLong();
         KvStore counting = new ForwardingStore(tree) {

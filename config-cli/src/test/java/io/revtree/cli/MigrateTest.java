@@ -229,9 +229,9 @@ class MigrateTest {
         assertThat(revtree.run("plan", files).err()).contains("has no field legacy");
         Files.writeString(b, applied.replace("applied", "edited"));
         assertThat(refusal("export", "--dir", files))
-                .contains("edits that were not applied", "b.yaml", "delete the fields that a migration");
+                .contains("edits that were not applied", "b.yaml", "the form of the migrated schema");
         Files.writeString(b, applied.replaceAll("legacy: .*", "legacy: edited"));
-        assertThat(refusal("export", "--dir", files)).contains("in fields that a migration has removed", "b.yaml");
+        assertThat(refusal("export", "--dir", files)).contains("in values that a migration drops", "b.yaml");
 
         // Files from which the field is only deleted change nothing, and the hotfix stays.
         Files.writeString(b, applied.replaceAll("legacy: .*\n", ""));

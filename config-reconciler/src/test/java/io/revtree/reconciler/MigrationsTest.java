@@ -165,6 +165,39 @@ class MigrationsTest extends Campuses {
     }
 
     @Test
+    void aDueTargetStaysDueIfItsConvertedStateHasTheAppliedBytes() {
+        ConfigRoot program = create(1);
+        Reconciler push = start(program);
+        arrived(program);
+        push.close();
+        setVlan(program, "s0", 2);
+        ConfigRoot shell = shell();
+        shell.reconcilers().pause("push", "anna");
+
+        shell.migrate(
+                Migration.to(shell.head().schema()).map("Switch.vlan", "1", "2").map("Switch.vlan", "2", "1"));
+
+        assertThat(status(shell, "s0").state()).isEqualTo(TargetStatus.State.DUE);
+    }
+
+    @Test
+    void aMigrationThatRenamesAFieldOfTheTargetsNeedsAPause() {
+        ConfigRoot program = create(1);
+        start(program);
+        arrived(program);
+        FileDescriptorSet.Builder files =
+                retyped("Profile", "mtu", FieldDescriptorProto.Type.TYPE_STRING).files().toBuilder();
+        files.getFileBuilder(files.getFileCount() - 1)
+                .getMessageTypeBuilder(2)
+                .getFieldBuilder(1)
+                .setName("tag")
+                .clearJsonName();
+
+        assertThatThrownBy(() -> shell().migrate(Migration.to(Schema.of(files.build(), "campus.Campus"))))
+                .hasMessageContaining("revtree pause push");
+    }
+
+    @Test
     void aReconcilerWhoseTargetsWouldVanishMustBeForgottenFirst() {
         ConfigRoot program = create(2);
         Reconciler push = start(program);

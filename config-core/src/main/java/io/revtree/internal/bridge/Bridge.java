@@ -8,6 +8,7 @@ import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.FieldPath;
 import io.revtree.PreparedCommit;
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
@@ -15,6 +16,7 @@ import io.revtree.internal.commit.repository.PatternBinding;
 import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.internal.proto.value.LeafDiff;
@@ -81,6 +83,13 @@ public interface Bridge {
         return !CORE.compiled(schema).migrations().isEmpty();
     }
 
+    /** Returns how many migrations of a stored schema have given values another spelling, so that older texts mean something else. */
+    static int mappingCount(Schema schema) {
+        return (int) CORE.compiled(schema).migrations().rewrites().stream()
+                .filter(rewrite -> Steps.of(rewrite).anyMatch(step -> step.getMappingsCount() > 0))
+                .count();
+    }
+
     /** Returns whether a stored schema has a migration that another one lacks. */
     static boolean bringsMigration(Schema from, Schema to) {
         return !CORE.compiled(from).migrations().includes(CORE.compiled(to).migrations());
@@ -120,6 +129,8 @@ public interface Bridge {
     /**
      * Returns the own fields of a node in an earlier revision, with the types of a transaction that brings some of them back. A secret that
      * was only sealed anew since has its present text. The commit treats the other secrets as those of a restore.
+     *
+     * @param field the wanted value, which must fit the type that a migration has given it; other values that do not fit are left out
      */
-    Message recall(ConfigTransaction transaction, String path, String revision);
+    Message recall(ConfigTransaction transaction, String path, FieldPath field, String revision);
 }

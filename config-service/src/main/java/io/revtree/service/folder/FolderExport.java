@@ -7,6 +7,7 @@ import io.revtree.ConfigPath;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
@@ -138,7 +139,7 @@ public final class FolderExport {
         refuseHiddenParts(name, layout);
         Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, listener);
         List<String> canonical = layout.patterns.patterns();
-        Manifest unexported = new Manifest(name, canonical, null, canonical, List.of());
+        Manifest unexported = new Manifest(name, canonical, null, canonical, List.of(), 0);
         List<String> gone = new ArrayList<>();
         Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
         FolderFaults unreadable = new FolderFaults();
@@ -161,6 +162,7 @@ public final class FolderExport {
             }
         }
         boolean isSameFolder = old != null && old.name().equals(name) && hasPatterns(layout);
+        boolean isOutdated = old != null && old.isOutdatedFor(state.schema());
         int unchanged = wanted.size() - due.size();
         boolean mayRestoreFiles =
                 wanted.size() > kept.size() && old != null && (old.commit() != null || !present.isEmpty());
@@ -168,17 +170,23 @@ public final class FolderExport {
             String remedy = "; correct the files, or add " + FORCE;
             // A plan reads the files by their own patterns, and by the newest schema.
             if (old == null
-                    || (isSameFolder && state.commit().id().equals(head.commit().id()) && unreadable.isEmpty())) {
+                    || (isSameFolder
+                            && !isOutdated
+                            && state.commit().id().equals(head.commit().id())
+                            && unreadable.isEmpty())) {
                 unreadable.refuse(folder.folder(), listener, remedy);
                 refuseEdits(files, "");
             } else {
                 OlderFiles older = new OlderFiles(folder, old, head.schema(), () -> origins(old), states, listener);
                 FolderFiles all = FolderFiles.of(folder, head.schema(), older, listener, remedy);
-                refuseEdits(all, older.hasRead() ? "delete the fields that a migration has removed, and " : "");
-                refuseEdits("in fields that a migration has removed, in ", older.edited(), "delete these fields there");
+                refuseEdits(all, older.hasRead() ? "give the files the form of the migrated schema, and " : "");
+                refuseEdits(
+                        "in values that a migration drops or cannot convert, in ",
+                        older.edited(),
+                        "change or delete these values there");
             }
         }
-        boolean keepsCommit = isSameFolder && gone.isEmpty() && due.isEmpty() && hasBase(files);
+        boolean keepsCommit = isSameFolder && !isOutdated && gone.isEmpty() && due.isEmpty() && hasBase(files);
         if (!keepsCommit) {
             keeper.keep(
                     name,
@@ -203,7 +211,8 @@ public final class FolderExport {
                         canonical,
                         commit,
                         keepsCommit && old != null ? old.exportedPatterns() : canonical,
-                        longKeys(names)),
+                        longKeys(names),
+                        Bridge.mappingCount(state.schema())),
                 isSameFolder);
         return new Result(due.size(), gone.size(), unchanged);
     }
@@ -388,6 +397,7 @@ public final class FolderExport {
         if (old != null
                 && before != null
                 && isSameFolder
+                && old.mappings() == manifest.mappings()
                 && old.longKeys().equals(manifest.longKeys())
                 && old.exportedPatterns().equals(manifest.exportedPatterns())) {
             if (Objects.equals(old.commit(), manifest.commit())) {

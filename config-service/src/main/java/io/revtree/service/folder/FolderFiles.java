@@ -70,7 +70,7 @@ public final class FolderFiles {
     private @Nullable Message parse(NodeFile file, OlderFiles older, FolderFaults faults) {
         FolderFaults own = new FolderFaults();
         Message node = parser.parse(file, own);
-        Message converted = node == null ? older.read(file) : null;
+        Message converted = node == null || older.areAllOlder() ? older.read(file) : null;
         if (converted != null) {
             return converted;
         }
@@ -113,6 +113,10 @@ public final class FolderFiles {
         String text = folder.texts().get(Manifest.FILE);
         Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
         FolderFiles files = null;
+        if (manifest != null && older == null && manifest.isOutdatedFor(schema)) {
+            throw new InputException("a migration has given values another spelling, and only one of " + folder.folder()
+                    + " and the branch has that; export the folder again, with revtree export --dir DIR");
+        }
         if (manifest != null) {
             try {
                 Layout layout = new Layout(schema, manifest.patterns(), manifest.longKeys());

@@ -4,7 +4,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.revtree.InvalidNameException;
+import io.revtree.Schema;
 import io.revtree.folder.Folder;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.json.ValuePositions;
@@ -26,18 +28,21 @@ import org.jspecify.annotations.Nullable;
  * @param commit the id of the commit that was exported; null in a folder that was written by hand
  * @param exportedPatterns the patterns of that export. The folder never had the nodes of a pattern that was added later
  * @param longKeys the keys, as paths have them, that are too long for the name of a file
+ * @param mappings the number of migrations that had given values another spelling before that export
  */
 public record Manifest(
         String name,
         List<String> patterns,
         @Nullable String commit,
         List<String> exportedPatterns,
-        List<String> longKeys) {
+        List<String> longKeys,
+        int mappings) {
 
     /** The name of the file. */
     public static final String FILE = "revtree.yaml";
 
-    private static final List<String> KEYS = List.of("name", "patterns", "commit", "exported_patterns", "long_keys");
+    private static final List<String> KEYS =
+            List.of("name", "patterns", "commit", "exported_patterns", "long_keys", "mappings");
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{64}");
     static final String HEADER =
             "# The nodes that match these patterns have files in this folder. See: revtree plan --help\n";
@@ -90,13 +95,18 @@ public record Manifest(
         if (longKeys == null) {
             refuse.accept("long_keys", "long_keys is not a list of keys; restore it");
         }
+        String mappings = Objects.requireNonNullElse(text(members.get("mappings")), "0");
+        if (!mappings.matches("[0-9]{1,9}")) {
+            refuse.accept("mappings", "mappings is not a number; restore it");
+        }
         return wrong.isEmpty()
                 ? new Manifest(
                         Objects.requireNonNull(name),
                         Objects.requireNonNull(patterns),
                         commit,
                         Objects.requireNonNull(exported),
-                        Objects.requireNonNull(longKeys))
+                        Objects.requireNonNull(longKeys),
+                        Integer.parseInt(mappings))
                 : null;
     }
 
@@ -131,6 +141,11 @@ public record Manifest(
                                         || FileNames.of(segments[i]).contains(parts[i])));
     }
 
+    /** Returns whether the files were exported across a mapping of values, so that an unedited one would take that back. */
+    boolean isOutdatedFor(Schema schema) {
+        return commit != null && mappings != Bridge.mappingCount(schema);
+    }
+
     /** Returns the text of the file. */
     String text() {
         JsonObject members = new JsonObject();
@@ -139,6 +154,9 @@ public record Manifest(
         if (commit != null) {
             members.addProperty("commit", commit);
             members.add("exported_patterns", list(exportedPatterns));
+        }
+        if (mappings > 0) {
+            members.addProperty("mappings", mappings);
         }
         if (!longKeys.isEmpty()) {
             members.add("long_keys", list(longKeys));

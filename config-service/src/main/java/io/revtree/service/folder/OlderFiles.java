@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads files that still have fields which a migration has removed, by the schema of a state that they stem from. Thread-safe. */
+/** Reads files from before a migration, by the schema of a state that they stem from. Thread-safe. */
 final class OlderFiles {
 
     /** A state from before a migration, with the contents that it gives the files. */
@@ -68,6 +68,11 @@ final class OlderFiles {
             }
         }
         return null;
+    }
+
+    /** Returns whether even a file that fits the newest schema has older values. */
+    boolean areAllOlder() {
+        return manifest.isOutdatedFor(schema);
     }
 
     /** Returns whether any file has needed an older schema. */

@@ -7,6 +7,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.NodeNotFoundException;
+import io.revtree.internal.bridge.OlderMessages;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -49,7 +50,7 @@ final class ClearedParts {
                     String name = set.getKey();
                     if (newer.sequence() <= set.getValue().sequence()) {
                         open.remove(name);
-                    } else if (!Objects.equals(bytes(before, path, name), bytes(state, path, name))) {
+                    } else if (differs(before, state, path, name)) {
                         all.put(name, newer);
                         open.remove(name);
                     }
@@ -60,14 +61,24 @@ final class ClearedParts {
         return all;
     }
 
-    /** Returns a sub-message of a node; null if the state has no such node or field. */
-    private static @Nullable ByteString bytes(ConfigSnapshot state, String path, String name) {
+    /** Returns whether a sub-message of a node was another one in an older state, as migrations have converted that. */
+    private static boolean differs(ConfigSnapshot older, ConfigSnapshot state, String path, String name) {
+        Message now = state.get(path, 0);
+        Message then;
         try {
-            Message node = state.get(path, 0);
-            FieldDescriptor field = node.getDescriptorForType().findFieldByName(name);
-            return field != null && node.getField(field) instanceof Message value ? value.toByteString() : null;
+            then = older.get(path, 0);
         } catch (NodeNotFoundException e) {
-            return null;
+            return true;
         }
+        OlderMessages conversion = OlderMessages.between(older.schema(), state.schema());
+        then = conversion == null
+                ? then
+                : conversion.converted(older.canonicalPath(path), then, now.getDescriptorForType());
+        return then == null || !Objects.equals(bytes(then, name), bytes(now, name));
+    }
+
+    private static @Nullable ByteString bytes(Message node, String name) {
+        FieldDescriptor field = node.getDescriptorForType().findFieldByName(name);
+        return field != null && node.getField(field) instanceof Message value ? value.toByteString() : null;
     }
 }

@@ -8,6 +8,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
+import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.ShiftedElementException;
@@ -208,6 +209,7 @@ final class FieldUndoing implements UndoEdits {
                             .recall(
                                     Objects.requireNonNull(edits),
                                     path,
+                                    field,
                                     state.commit().id().toString())
                             .toByteString())
                     .buildPartial();
@@ -227,6 +229,11 @@ final class FieldUndoing implements UndoEdits {
             trial.restore(path, commit.parents().get(0).toString());
             if (trial.count(container) != count) {
                 throw new ShiftedElementException(path, container);
+            }
+        } catch (RuleViolationException e) {
+            // Another value does not fit its type since a migration. That only leaves a position in doubt.
+            if (head.canonicalPath(path).segments().stream().anyMatch(segment -> segment.matches("[0-9]+"))) {
+                throw e;
             }
         }
     }

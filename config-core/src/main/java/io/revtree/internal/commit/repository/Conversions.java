@@ -82,7 +82,7 @@ public final class Conversions {
             return state;
         }
         if (!rewrites(from, to)) { // where the two are equal, there is nothing to convert
-            return new ConvertedChange(conversion, effect -> {}, effect -> {})
+            return new ConvertedChange(conversion, effect -> {}, effect -> {}, effect -> {})
                     .of(List.of(like, state), like)
                     .get(1);
         }

@@ -25,6 +25,7 @@ import io.revtree.internal.tree.walk.ConvertedChange;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.ForwardConversion.Effect;
 import io.revtree.internal.tree.walk.ForwardConversion.Loss;
+import io.revtree.internal.tree.walk.ForwardConversion.Rewritten;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.UnfitValues;
 import io.revtree.internal.util.memory.WorkMemory;
@@ -83,9 +84,16 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                 edits.putIfAbsent(List.of(loss.place(), loss.value().path()), loss);
             }
         });
+        List<Rewritten> leftOut = new ArrayList<>(0);
+        Consumer<Effect> noteUnfit = effect -> {
+            if (effect instanceof Rewritten each && each.value().problem() != null) {
+                memory.add(CONFLICT_BYTES);
+                leftOut.add(each);
+            }
+        };
         Schemas schemas = repository.schemas();
         ForwardConversion conversion = new ForwardConversion(schemas.read(schema), schemas.eraOf(olderSide.schema));
-        List<Tree> converted = new ConvertedChange(conversion, set, effect -> {}).of(states, newer);
+        List<Tree> converted = new ConvertedChange(conversion, set, effect -> {}, noteUnfit).of(states, newer);
         unfit.refuseAny(UnfitValues.OF_HISTORY);
         Tree older = converted.get(bases.size());
 
@@ -114,9 +122,30 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                 converted.subList(0, bases.size()),
                 isOursOlder ? older : ours.tree,
                 isOursOlder ? theirs.tree : older,
-                decide);
+                conflict -> {
+                    MergeChoice choice = decide.apply(conflict);
+                    if (choice == (isOursOlder ? MergeChoice.OURS : MergeChoice.THEIRS)) {
+                        refuseLeftOut(conflict, leftOut);
+                    }
+                    return choice;
+                });
         left.addAll(merged.conflicts());
         return new Merged(merged.tree(), ThreeWayMerge.inPathOrder(left, merged.tree()));
+    }
+
+    /** Refuses to take the older side of a conflict if that has a value which does not fit, even one that the base has too. */
+    private static void refuseLeftOut(Conflict conflict, List<Rewritten> leftOut) {
+        ConfigPath path = ConfigPath.parse(conflict.path());
+        UnfitValues unfit = new UnfitValues();
+        for (Rewritten each : leftOut) {
+            ConfigPath place = ConfigPath.parse(each.place().toString());
+            if (place.equals(path)
+                    ? each.value().isNear(conflict.field())
+                    : place.startsWith(path) && conflict.field().isEmpty()) {
+                unfit.accept(each);
+            }
+        }
+        unfit.refuseAny(UnfitValues.OF_HISTORY);
     }
 
     /** The edit of a member of a oneof may have cleared another one, and a decision against it must not leave the oneof empty. */

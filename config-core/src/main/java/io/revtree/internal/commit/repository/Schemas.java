@@ -266,7 +266,7 @@ public final class Schemas {
             if (!bases.contains(older)) {
                 throw new SchemaMismatchException(
                         "one side has changed the schema, and the other has converted values by a migration;"
-                                + " run the same revtree migrate on the first side, with its own additions, and merge then");
+                                + " run the same revtree migrate on the first side, with its own additions, and merge then. If these hold a message that the migration converts, make them again on a new branch instead");
             }
             return readable(newer);
         }

@@ -170,7 +170,10 @@ public final class MigrationCommit implements PreparedCommit {
                 result = conversion.at(tree, ConfigPath.ROOT, null, unfit.andThen(effect -> count(effect, 1)));
             } else {
                 result = new ConvertedChange(
-                                conversion, unfit.andThen(effect -> count(effect, 1)), effect -> count(effect, -1))
+                                conversion,
+                                unfit.andThen(effect -> count(effect, 1)),
+                                effect -> count(effect, -1),
+                                effect -> {})
                         .of(List.of(source, tree), result)
                         .get(1);
             }

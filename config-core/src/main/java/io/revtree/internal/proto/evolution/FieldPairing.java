@@ -1,5 +1,6 @@
 package io.revtree.internal.proto.evolution;
 
+import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
@@ -60,6 +61,9 @@ final class FieldPairing {
     /** The types that an Any can hold, by their older names. */
     final SortedMap<String, Versions> packed = new TreeMap<>();
 
+    /** The names of the types that an Any could hold, and that have no successor. */
+    final List<String> unpackable = new ArrayList<>();
+
     /** The older fields without a new place. A field of a message with several successors can be paired as well. */
     final Set<FieldDescriptor> removed = new LinkedHashSet<>();
 
@@ -83,13 +87,17 @@ final class FieldPairing {
         pair(new Versions(older.root().descriptor(), newer.root().descriptor()));
         if (older.types.canHoldAny()) {
             new TreeMap<>(older.types.byName()).forEach((name, type) -> {
-                Descriptor next =
-                        TypeNames.onlyDeclaresOptions(type) || type.getOptions().getMapEntry()
-                                ? null
-                                : inAny(type, older, newer, given);
-                if (next != null) {
-                    packed.put(name, new Versions(type, next));
-                    pair(new Versions(type, next));
+                boolean isAny = name.equals(Any.getDescriptor().getFullName());
+                if (isAny
+                        || !(TypeNames.onlyDeclaresOptions(type)
+                                || type.getOptions().getMapEntry())) {
+                    Descriptor next = inAny(type, older, newer, given);
+                    if (next == null) {
+                        unpackable.add(name);
+                    } else {
+                        packed.put(name, new Versions(type, next));
+                        pair(new Versions(type, next));
+                    }
                 }
             });
         }

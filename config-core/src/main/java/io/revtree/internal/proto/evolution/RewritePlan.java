@@ -41,12 +41,12 @@ final class RewritePlan {
     private final Map<Link, Step> steps = new LinkedHashMap<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
-    /** @param mappings the new spellings of values, by the older field */
+    /** @param mappings the new spellings of values, by the older field, or by the path that a move names */
     RewritePlan(
             TreeSchema older,
             TreeSchema newer,
             FieldPairing pairing,
-            Map<FieldDescriptor, Map<String, String>> mappings) {
+            Map<List<FieldDescriptor>, Map<String, String>> mappings) {
         this.older = older;
         this.newer = newer;
         this.pairing = pairing;
@@ -62,14 +62,25 @@ final class RewritePlan {
             boolean isMappable = !field.isMapField() && (named == field || field.getNumber() == 2);
             Step step = isStored(link) && checkKinds(link)
                     ? StepPlan.of(
-                            link, named.getFullName(), isMappable ? mappings.getOrDefault(named, Map.of()) : Map.of())
+                            link,
+                            named.getFullName(),
+                            isMappable
+                                    ? mappings.getOrDefault(
+                                            link.from(), mappings.getOrDefault(List.of(named), Map.of()))
+                                    : Map.of())
                     : null;
             if (step != null) {
-                steps.put(link, step);
+                steps.put(link, step.toBuilder().setKept(keptOnTheWay(link)).build());
             }
         });
         checkNodes(older.root(), newer.root(), new HashSet<>());
         refuse();
+    }
+
+    private int keptOnTheWay(Link link) {
+        return (int) link.from().subList(0, link.from().size() - 1).stream()
+                .takeWhile(field -> !pairing.successorsOf(field).isEmpty())
+                .count();
     }
 
     private boolean isStored(Link link) {
@@ -149,10 +160,12 @@ final class RewritePlan {
     /** Returns the rewrite; null if all values keep their bytes and their meaning, and the root its name. */
     @Nullable
     Rewrite rewrite() {
-        Set<Versions> changing = changing();
-        if (changing.isEmpty() && older.root().fullName().equals(newer.root().fullName())) {
+        if (changing(false).isEmpty()
+                && older.root().fullName().equals(newer.root().fullName())) {
             return null;
         }
+        // An Any of a lacking type would keep values that a later schema misreads.
+        Set<Versions> changing = changing(!pairing.unpackable.isEmpty());
         pairing.links.values().forEach(this::checkNothingIsDisplaced);
         Set<String> names =
                 changing.stream().map(types -> types.older().getFullName()).collect(Collectors.toSet());
@@ -176,6 +189,7 @@ final class RewritePlan {
                 rewrite.addPacked(packed);
             }
         });
+        pairing.unpackable.forEach(name -> rewrite.addPacked(Packed.newBuilder().setName(name)));
         return rewrite.build();
     }
 
@@ -188,10 +202,11 @@ final class RewritePlan {
     }
 
     /** Returns the messages that have a step, or can hold one that has. */
-    private Set<Versions> changing() {
+    private Set<Versions> changing(boolean checksAny) {
         Set<Versions> changing = new HashSet<>();
         Predicate<Versions> changes = types -> isAny(types)
-                ? pairing.packed.values().stream().anyMatch(held -> isRenamed(held) || changing.contains(held))
+                ? checksAny
+                        || pairing.packed.values().stream().anyMatch(held -> isRenamed(held) || changing.contains(held))
                 : linksOf(types).stream()
                         .anyMatch(link ->
                                 steps.containsKey(link) || (isStored(link) && changing.contains(link.messages())));
@@ -224,23 +239,19 @@ final class RewritePlan {
 
     /** Converted messages get the canonical form of their new type, which has one member of a oneof, and no real-time field. */
     private void checkNothingIsDisplaced(List<Link> links) {
-        Map<OneofDescriptor, List<List<Object>>> members = new LinkedHashMap<>();
+        Map<OneofDescriptor, Object> origins = new HashMap<>();
         for (Link link : links.stream().filter(this::isStored).toList()) {
+            link.to().stream()
+                    .filter(newer.types::isRealTime)
+                    .forEach(field -> problems.add(field.getFullName()
+                            + " would not be stored any more; change its access with revtree schema afterwards"));
+            // A step looks for the other members itself.
+            OneofDescriptor oneof =
+                    steps.containsKey(link) ? null : link.target().getRealContainingOneof();
             Object origin = Objects.requireNonNullElse(link.source().getRealContainingOneof(), link.source());
-            for (FieldDescriptor field : link.to()) {
-                if (newer.types.isRealTime(field)) {
-                    problems.add(field.getFullName()
-                            + " would not be stored any more; change its access with revtree schema afterwards");
-                }
-                OneofDescriptor oneof = field.getRealContainingOneof();
-                List<List<Object>> others =
-                        oneof == null ? new ArrayList<>() : members.computeIfAbsent(oneof, absent -> new ArrayList<>());
-                if (oneof != null
-                        && others.stream().anyMatch(other -> other.get(0) != field && other.get(1) != origin)) {
-                    problems.add("the oneof " + oneof.getFullName()
-                            + " joins fields that can both have a value; join them with revtree schema afterwards");
-                }
-                others.add(List.of(field, origin));
+            if (oneof != null && origins.computeIfAbsent(oneof, first -> origin) != origin) {
+                problems.add("the oneof " + oneof.getFullName()
+                        + " joins fields that can both have a value; join them with revtree schema afterwards");
             }
         }
     }
@@ -249,6 +260,14 @@ final class RewritePlan {
     void checkSecrets(TreeSchema result) {
         Predicate<FieldDescriptor> before = SecretComparison.canHoldSecrets(older);
         Predicate<FieldDescriptor> after = SecretComparison.canHoldSecrets(result);
+        pairing.allLinks()
+                .filter(link -> older.secretFields().contains(link.source().getFullName())
+                        != result.secretFields().contains(link.target().getFullName()))
+                .forEach(
+                        link -> problems.add(
+                                "only one of " + link.source().getFullName() + " and its new field "
+                                        + link.target().getFullName()
+                                        + " is a secret, and a migration never seals or unseals a value; mark them alike first, with revtree schema --secret"));
         steps.forEach((link, step) -> {
             boolean keepsTexts = link.keepsNumber()
                     && link.source().getType() == link.target().getType()

@@ -71,6 +71,13 @@ public final class SchemaChanges extends SchemaWalk {
         return compared(older, newer, List.of()).renames;
     }
 
+    /** Does the same for two versions of one message, and the types that it holds. */
+    public static boolean renames(TreeSchema older, Descriptor was, TreeSchema newer, Descriptor now) {
+        SchemaChanges changes = new SchemaChanges(older, newer);
+        changes.walk(now, was);
+        return changes.renames;
+    }
+
     private static SchemaChanges compared(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
         SchemaChanges changes = new SchemaChanges(older, newer);
         changes.lines.addAll(ownerOptions);

@@ -136,21 +136,27 @@ public record SchemaMigration(
         return moves;
     }
 
-    private static Map<FieldDescriptor, Map<String, String>> mappings(MigrationRequest request, FieldPairing pairing) {
+    private static Map<List<FieldDescriptor>, Map<String, String>> mappings(
+            MigrationRequest request, FieldPairing pairing) {
         List<FieldDescriptor> fields = Stream.concat(
                         fieldsOf(pairing).stream(), pairing.allLinks().map(FieldPairing.Link::source))
                 .distinct()
                 .toList();
-        Map<FieldDescriptor, Map<String, String>> byField = new HashMap<>();
+        Map<List<FieldDescriptor>, Map<String, String>> byField = new HashMap<>();
         for (MigrationRequest.Mapping mapping : request.mappings()) {
             List<FieldDescriptor> path = FieldNames.findPath(mapping.field(), fields);
             FieldDescriptor field = path.get(path.size() - 1);
+            if (path.size() > 1
+                    && pairing.allLinks().noneMatch(link -> link.from().equals(path))) {
+                throw new SchemaMismatchException("a mapping holds for all messages of a type, so it cannot name "
+                        + mapping.field() + "; name " + field.getFullName());
+            }
             if (pairing.successorsOf(field).isEmpty()) {
                 throw new SchemaMismatchException("the values of " + field.getFullName()
                         + " are mapped, but the new schema has no field for them; name one with --move");
             }
             String other =
-                    byField.computeIfAbsent(field, absent -> new TreeMap<>()).put(mapping.from(), mapping.to());
+                    byField.computeIfAbsent(path, absent -> new TreeMap<>()).put(mapping.from(), mapping.to());
             if (other != null && !other.equals(mapping.to())) {
                 throw new SchemaMismatchException(
                         "'" + mapping.from() + "' of " + mapping.field() + " is mapped twice; give it one new value");
@@ -210,10 +216,11 @@ public record SchemaMigration(
     /** Throws {@link SchemaMismatchException} unless the newer schema has all migrations of the older one. */
     public static void checkIncludes(TreeSchema newer, TreeSchema older) {
         if (!newer.migrations().includes(older.migrations())) {
-            throw new SchemaMismatchException("the two sides have different migrations, which do not merge: ("
-                    + described(older.migrations().beyond(newer.migrations())) + ") and ("
-                    + described(newer.migrations().beyond(older.migrations()))
-                    + "); create a new branch from one side, and cherry-pick or repeat the other commits there");
+            throw new SchemaMismatchException(
+                    "the two sides have different migrations, which do not merge: ("
+                            + described(older.migrations().beyond(newer.migrations())) + ") and ("
+                            + described(newer.migrations().beyond(older.migrations()))
+                            + "). Equal steps differ if the schemas hold their messages at other places. Create a new branch from one side, and cherry-pick or repeat the other commits there");
         }
     }
 

@@ -3,16 +3,19 @@ package io.revtree.internal.proto.evolution;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.FieldPairing.Link;
 import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Mapping;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rival;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.rewrite.ValueSpelling;
 import io.revtree.internal.proto.rewrite.WireValue;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,7 @@ final class StepPlan {
      */
     static @Nullable Step of(Link link, String name, Map<String, String> mappings) {
         Place from = place(link.from());
-        Place to = place(link.to());
+        Place to = place(link.to()).toBuilder().addAllRivals(rivals(link.to())).build();
         SortedMap<String, String> all = new TreeMap<>(renamedValues(link));
         mappings.forEach((old, now) -> all.put(checked(link, name, from, old, to, now), now));
         Step.Builder planned = Step.newBuilder().setField(name).setFrom(from).setTo(to);
@@ -78,6 +81,22 @@ final class StepPlan {
                             EnumValue.newBuilder().setName(value.getName()).setNumber(value.getNumber())));
         }
         return place.build();
+    }
+
+    private static List<Rival> rivals(List<FieldDescriptor> path) {
+        List<Rival> rivals = new ArrayList<>();
+        for (int level = 0; level < path.size(); level++) {
+            OneofDescriptor oneof = path.get(level).getRealContainingOneof();
+            for (FieldDescriptor member : oneof == null ? List.<FieldDescriptor>of() : oneof.getFields()) {
+                if (member != path.get(level)) {
+                    rivals.add(Rival.newBuilder()
+                            .setLevel(level)
+                            .setNumber(member.getNumber())
+                            .build());
+                }
+            }
+        }
+        return rivals;
     }
 
     /** Enum values are paired as fields are: by name, and the rest by number. */

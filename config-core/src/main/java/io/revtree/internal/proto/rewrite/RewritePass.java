@@ -47,7 +47,7 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         // 1. Take the values of all steps out, those in sub-messages first.
         List<Taken> taken = new ArrayList<>();
         for (Step step : type.getStepsList()) {
-            taken.add(new Taken(step, take(fields, step.getFrom().getNumbersList())));
+            taken.add(new Taken(step, take(fields, step.getFrom().getNumbersList(), step.getKept())));
         }
         // 2. Convert the messages that stay where they are.
         for (Holder holder : type.getHoldersList()) {
@@ -67,8 +67,8 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
                 : value;
     }
 
-    /** Removes the values at a place, and each sub-message on the way that has nothing else. */
-    private static List<WireValue> take(SortedMap<Integer, List<WireValue>> fields, List<Integer> numbers) {
+    /** Removes the values at a place, and each sub-message on the way that has nothing else, unless it is among the first few. */
+    private static List<WireValue> take(SortedMap<Integer, List<WireValue>> fields, List<Integer> numbers, int kept) {
         List<WireValue> values = Objects.requireNonNullElse(fields.get(numbers.get(0)), List.of());
         if (numbers.size() == 1) {
             fields.remove(numbers.get(0));
@@ -79,8 +79,8 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         }
         SortedMap<Integer, List<WireValue>> inner =
                 WireValue.fieldsOf(values.get(0).bytes());
-        List<WireValue> taken = take(inner, numbers.subList(1, numbers.size()));
-        if (inner.isEmpty() && !taken.isEmpty() && values.size() == 1) {
+        List<WireValue> taken = take(inner, numbers.subList(1, numbers.size()), kept - 1);
+        if (kept <= 0 && inner.isEmpty() && !taken.isEmpty() && values.size() == 1) {
             fields.remove(numbers.get(0));
         } else {
             values.set(0, values.get(0).holding(WireValue.messageOf(inner)));
@@ -88,20 +88,25 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         return taken;
     }
 
-    /** Adds values at a place. Returns false if that has a value already. */
+    /** Adds values at a place, from a level of its path on. Returns false if it has a value already, or its oneof has. */
     private static boolean put(
-            SortedMap<Integer, List<WireValue>> fields, List<Integer> numbers, List<WireValue> values) {
-        List<WireValue> there = fields.get(numbers.get(0));
-        if (numbers.size() == 1) {
-            return fields.putIfAbsent(numbers.get(0), new ArrayList<>(values)) == null;
+            SortedMap<Integer, List<WireValue>> fields, Place place, int level, List<WireValue> values) {
+        int number = place.getNumbers(level);
+        List<WireValue> there = fields.get(number);
+        if (place.getRivalsList().stream()
+                .anyMatch(rival -> rival.getLevel() == level && fields.containsKey(rival.getNumber()))) {
+            return false;
+        }
+        if (level == place.getNumbersCount() - 1) {
+            return fields.putIfAbsent(number, values) == null;
         }
         if (there != null && (there.size() > 1 || !there.get(0).hasBytes())) {
             return false;
         }
         SortedMap<Integer, List<WireValue>> inner = WireValue.fieldsOf(
                 there == null ? ByteString.EMPTY : there.get(0).bytes());
-        boolean isFree = put(inner, numbers.subList(1, numbers.size()), values);
-        fields.put(numbers.get(0), List.of(WireValue.of(WireValue.messageOf(inner))));
+        boolean isFree = put(inner, place, level + 1, values);
+        fields.put(number, List.of(WireValue.of(WireValue.messageOf(inner))));
         return isFree;
     }
 
@@ -131,8 +136,7 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
             return;
         }
         Place to = step.getTo();
-        String name = step.getFrom().getPath();
-        String path = name.isEmpty() ? above.replaceFirst("\\.$", "") : above + name;
+        String path = pathOf(step.getFrom(), above);
         List<WireValue> values = new ArrayList<>();
         String problem = null;
         for (int i = 0; problem == null && i < old.size(); i++) {
@@ -145,12 +149,19 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         values.removeIf(value -> !isStored(to, value));
         if (problem == null
                 && !values.isEmpty()
-                && !put(fields, to.getNumbersList(), to.getIsPacked() ? List.of(WireValue.packed(values)) : values)) {
-            problem = "moves to " + to.getPath() + ", which has a value already; clear one of the two first";
+                && !put(fields, to, 0, to.getIsPacked() ? List.of(WireValue.packed(values)) : values)) {
+            problem = "moves to " + to.getPath()
+                    + ", which has a value already, or whose oneof has; clear one of the two first";
         }
         if (problem != null || !values.equals(old) || !hasSameForm(step)) {
-            met.accept(new Rewriter.Value(step.getField(), path, old, problem));
+            met.accept(new Rewriter.Value(step.getField(), path, pathOf(to, above), old, problem));
         }
+    }
+
+    private static String pathOf(Place place, String above) {
+        return place.getPath().isEmpty()
+                ? above.substring(0, Math.max(0, above.length() - 1))
+                : above + place.getPath();
     }
 
     private static boolean hasSameForm(Step step) {
@@ -167,6 +178,10 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         Place to = step.getTo();
         if (value.wireType() != ValueSpelling.wireTypeOf(from)) {
             return "has bytes that are not " + ValueSpelling.described(from) + "; set the field anew first";
+        }
+        boolean keepsPlace = from.getNumbersList().equals(to.getNumbersList()) && from.getType() == to.getType();
+        if (!keepsPlace && hasSealedText(value.bytes())) {
+            return "has a sealed text, which is bound to the number of its field; keep number and type, or clear the value first";
         }
         boolean isSameType =
                 from.getType() == to.getType() && from.getValuesList().equals(to.getValuesList());
@@ -203,14 +218,25 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
             return false;
         }
         ByteString content = only(fields, ANY_CONTENT);
+        String own = pathOf(Place.getDefaultInstance(), path);
+        if (packed.getNewName().isEmpty()) {
+            met.accept(
+                    new Rewriter.Value(
+                            packed.getName(),
+                            own,
+                            own,
+                            List.of(WireValue.of(content)),
+                            "holds a " + packed.getName()
+                                    + ", which the new schema lacks; keep that message under its name, or clear the Any first"));
+            return false;
+        }
         List<Rewriter.Value> inside = new ArrayList<>();
         if (!packed.getNewName().equals(packed.getName())) {
             // A sealed text is bound to the name of the type.
-            String problem = content.toString(StandardCharsets.ISO_8859_1).contains(SealedText.PREFIX)
+            String problem = hasSealedText(content)
                     ? "has a secret in an Any whose type is renamed; keep the name, or clear the secret and set it again afterwards"
                     : null;
-            inside.add(new Rewriter.Value(
-                    packed.getName(), path.replaceFirst("\\.$", ""), List.of(WireValue.of(content)), problem));
+            inside.add(new Rewriter.Value(packed.getName(), own, own, List.of(WireValue.of(content)), problem));
         }
         try {
             content = packed.hasType()
@@ -226,6 +252,10 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
                 List.of(WireValue.of(ByteString.copyFromUtf8(url.substring(0, nameAt) + packed.getNewName()))));
         fields.put(ANY_CONTENT, content.isEmpty() ? List.of() : List.of(WireValue.of(content)));
         return true;
+    }
+
+    private static boolean hasSealedText(ByteString bytes) {
+        return bytes.toString(StandardCharsets.ISO_8859_1).contains(SealedText.PREFIX);
     }
 
     private static ByteString only(SortedMap<Integer, List<WireValue>> fields, int number) {

@@ -17,13 +17,26 @@ public final class Rewriter {
      *
      * @param field the full name in the old schema
      * @param path the old names of the fields that lead to it, with dots, and without positions and keys
+     * @param newPath the same path with the place that the step gives the value
      * @param problem why it was left out, with the remedy; null if it was converted
      */
     public record Value(
             String field,
             String path,
+            String newPath,
             List<WireValue> old,
-            @Nullable String problem) {}
+            @Nullable String problem) {
+
+        /** Returns whether the value is or was in the field of its node at which a field path begins. An empty one is the whole node. */
+        public boolean isNear(String fieldPath) {
+            String first = firstName(fieldPath);
+            return first.isEmpty() || first.equals(firstName(path)) || first.equals(firstName(newPath));
+        }
+
+        private static String firstName(String path) {
+            return path.split("[.\\[]", 2)[0];
+        }
+    }
 
     private record Stage(Rewrite rewrite, Type type) {}
 

@@ -16,13 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record OlderVersion(Descriptor descriptor, MessageShape shape, MessageShape joined) {
 
-    /**
-     * Returns the version of a given type; null unless the node's type has all of it that no migration has removed, and more.
-     *
-     * @throws io.revtree.SchemaMismatchException if it is from before a rewrite
-     */
+    /** Returns the version of a given type; null unless the node's type has all of it that no migration has removed, and more. */
     public static @Nullable OlderVersion of(Descriptor given, NodeType type, MigrationLog migrations) {
-        OutdatedTypes.check(given, type.descriptor(), migrations);
+
         if (!SchemaExtension.missing(type.descriptor(), given, migrations).isEmpty()
                 || SchemaExtension.missing(given, type.descriptor(), MigrationLog.NONE)
                         .isEmpty()) {

@@ -1,8 +1,10 @@
 package io.revtree.internal.tree.node;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.OlderVersion;
+import io.revtree.internal.proto.schema.OutdatedTypes;
 import io.revtree.internal.proto.wire.JoinedShapes;
 import io.revtree.internal.proto.wire.MessageShape;
 import io.revtree.internal.tree.object.ObjectKind;
@@ -57,20 +59,24 @@ public final class NodeCodec implements ValueDecoder<Node> {
         return shape;
     }
 
-    /** Returns the version of a message's type if it is older than the schema that the program has followed. */
+    /** Returns the version of a message's type if it is older than the schema that the program has followed. Refuses one from before a rewrite. */
     @Nullable
     OlderVersion olderVersion(Descriptor given) {
-        if (given == type.descriptor() || !context.followsSchemas()) {
+        if (given == type.descriptor() || (!context.followsSchemas() && context.era() == 0)) {
             return null;
         }
         if (versions.size() > VERSIONS_MAX) {
             versions.clear();
         }
-        return versions.computeIfAbsent(
-                        given,
-                        absent -> Optional.ofNullable(
-                                OlderVersion.of(given, type, context.rootType().migrations())))
-                .orElse(null);
+        return versions.computeIfAbsent(given, this::compare).orElse(null);
+    }
+
+    private Optional<OlderVersion> compare(Descriptor given) {
+        MigrationLog migrations = context.rootType().migrations();
+        if (context.era() > 0) {
+            OutdatedTypes.check(given, type.descriptor(), migrations);
+        }
+        return Optional.ofNullable(context.followsSchemas() ? OlderVersion.of(given, type, migrations) : null);
     }
 
     void join(JoinedShapes shapes, MessageShape tree) {

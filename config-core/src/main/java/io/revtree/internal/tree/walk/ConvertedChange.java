@@ -36,13 +36,17 @@ public final class ConvertedChange {
     private final ForwardConversion conversion;
     private final Consumer<Effect> set;
     private final Consumer<Effect> cleared;
+    private final Consumer<Effect> all;
     private final WorkMemory.Tally memory = new WorkMemory.Tally();
 
     /**
      * @param set receives the effects on the values that the last state has, and no earlier one
      * @param cleared receives those that the first state has, and not the last
+     * @param all receives those of the last state, in all nodes that are converted
      */
-    public ConvertedChange(ForwardConversion conversion, Consumer<Effect> set, Consumer<Effect> cleared) {
+    public ConvertedChange(
+            ForwardConversion conversion, Consumer<Effect> set, Consumer<Effect> cleared, Consumer<Effect> all) {
+        this.all = all;
         this.conversion = conversion;
         this.set = set;
         this.cleared = cleared;
@@ -191,6 +195,7 @@ public final class ConvertedChange {
 
     private void report(List<List<Effect>> byState) {
         List<Effect> last = byState.get(byState.size() - 1);
+        last.forEach(all);
         List<Effect> added = last;
         for (List<Effect> earlier : byState.subList(0, byState.size() - 1)) {
             added = minus(added, earlier);

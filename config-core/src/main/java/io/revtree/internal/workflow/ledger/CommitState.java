@@ -3,6 +3,8 @@ package io.revtree.internal.workflow.ledger;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.Reference;
 import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -156,6 +158,18 @@ final class CommitState {
                 ForwardConversion.keepingRemoved(repository.schemas().read(commit.schema()), era);
         return ByteString.copyFrom(conversion.message(
                 tree.context().rootType(), ConfigPath.parse(target), copy.toByteArray(), effect -> {}));
+    }
+
+    /** Returns whether the bytes at a path may mean something else here than in an era. */
+    boolean isRewritten(ConfigPath path, int era) {
+        try {
+            return era > era()
+                    || (era < era()
+                            && new ForwardConversion(repository.schemas().read(commit.schema()), era)
+                                    .rewritesAt(tree, path));
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return false; // a read of a path that the schema lacks
+        }
     }
 
     /** Returns the state of an {@link #ancestor} at a path and below it, converted as in {@link #rewritten}. */

@@ -248,8 +248,8 @@ final class HeadComparison {
             }
             ByteString digest = isComplete ? Objects.requireNonNullElse(listed, Read.ABSENT) : head.digest(path);
             Result.Builder result = stored.toBuilder();
-            if (!keepsSchema && continues) {
-                resealer.translateDigests(path, result, cursor.getSequence(), cursor.getEra());
+            if (!keepsSchema) {
+                resealer.translateDigests(path, result, continues ? cursor.getSequence() : -1, cursor.getEra());
             }
             compare(path, digest, result);
             if (!keepsSchema) {

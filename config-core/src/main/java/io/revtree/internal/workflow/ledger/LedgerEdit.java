@@ -394,13 +394,13 @@ public final class LedgerEdit {
 
     private Result.Builder digests(Assignment call) {
         Result.Builder result = call.digests();
-        if (hasOtherSchema(call) && firstAfter(call) > 0) {
+        if (hasOtherSchema(call)) {
             comparison
                     .resealer()
                     .translateDigests(
                             call.path(),
                             result,
-                            call.state().commit().sequence(),
+                            firstAfter(call) > 0 ? call.state().commit().sequence() : -1,
                             call.state().era());
         }
         return result;

@@ -9,13 +9,22 @@ import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.proto.evolution.SchemaChanges;
+import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,14 +34,22 @@ import java.util.stream.Stream;
  * @param before the head, with the names of its schema
  * @param after the state of the commit, with the names of the new schema
  * @param start the head with the types of that state, for a comparison of bytes
+ * @param renames tells whether the JSON of a type has other names after the commit
  */
-record MigrationCheck(CommitState before, CommitState after, Tree start, ForwardConversion conversion) {
+record MigrationCheck(
+        CommitState before,
+        CommitState after,
+        Tree start,
+        ForwardConversion conversion,
+        BiPredicate<NodeType, NodeType> renames) {
 
     /** Prepares the check of a commit with a tree and a schema on a head. */
     static MigrationCheck of(Repository repository, Branch branch, BranchHead head, Tree tree, BlobId schema) {
         CommitObject parent = head.commit();
         TreeContext types = repository.storedContext(schema);
         Tree before = branch.treeOf(head, repository.storedContext(parent.schema()));
+        Schemas schemas = repository.schemas();
+        Map<List<NodeType>, Boolean> renamed = new HashMap<>();
         return new MigrationCheck(
                 new CommitState(repository, parent, before, head.birth()),
                 new CommitState(repository, parent, tree.in(types, branch.head().tree()), head.birth()),
@@ -44,7 +61,14 @@ record MigrationCheck(CommitState before, CommitState after, Tree start, Forward
                                 types,
                                 schema,
                                 branch.head().tree()),
-                Objects.requireNonNull(repository.conversions().between(parent.schema(), schema)));
+                Objects.requireNonNull(repository.conversions().between(parent.schema(), schema)),
+                (was, now) -> renamed.computeIfAbsent(
+                        List.of(was, now),
+                        absent -> SchemaChanges.renames(
+                                schemas.read(parent.schema()),
+                                was.descriptor(),
+                                schemas.read(schema),
+                                now.descriptor())));
     }
 
     /** Throws {@link ReconcilerException} unless the reconciler with some records allows the commit. */
@@ -108,8 +132,18 @@ record MigrationCheck(CommitState before, CommitState after, Tree start, Forward
                                         || isRewritten(read.path().toString())));
     }
 
-    /** Returns whether a driver gets other types at a path. An int32 has the bytes of an int64, but not its JSON. */
+    /** Returns whether a driver gets other types or names at a path. An int32 has the bytes of an int64, but not its JSON. */
     private boolean isRewritten(String path) {
-        return isPlace(path, after.tree()) && conversion.rewritesAt(after.tree(), ConfigPath.parse(path));
+        ConfigPath place = ConfigPath.parse(path);
+        return isPlace(path, before.tree())
+                && isPlace(path, after.tree())
+                && (conversion.rewritesAt(after.tree(), place)
+                        || renames.test(typeAt(place, before), typeAt(place, after)));
+    }
+
+    private static NodeType typeAt(ConfigPath path, CommitState state) {
+        ResolvedPath route = ResolvedPath.of(state.tree().context().rootType(), path);
+        ChildField container = route.container();
+        return container == null ? route.type() : container.type();
     }
 }

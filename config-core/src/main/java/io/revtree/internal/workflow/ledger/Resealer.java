@@ -15,15 +15,20 @@ import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.store.BlobId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Carries results across a rekeying, the marking of a secret, or the rewrite of a migration. Such a commit changes bytes and no value, so it makes no target
  * due, and the records must not keep what it replaced. Not thread-safe.
  */
 final class Resealer {
+
+    /** The digest of a state that no rewrite has converted. Its own digest could be that of other values now. */
+    private static final ByteString OF_OTHER_ERA = ByteString.copyFromUtf8("~");
 
     private final Repository repository;
     private final Timeline timeline;
@@ -35,34 +40,45 @@ final class Resealer {
         this.timeline = timeline;
     }
 
-    /** Replaces each digest that was true before a resealing or a rewrite after a sequence of an era by the one that is true after it. */
+    /**
+     * Replaces each digest that was true before a resealing or a rewrite by the one that is true after it.
+     *
+     * @param sequence that of the commit which the digests are true for; negative if the head does not descend from it
+     * @param era that of the same commit
+     */
     void translateDigests(String path, Result.Builder result, long sequence, int era) {
+        result.setDigest(
+                translated(result.getDigest(), ConfigPath.parse(path), state -> state.digest(path), sequence, era));
+        List<ReadDigest.Builder> reads = new ArrayList<>(result.getReadsBuilderList());
+        if (result.hasApplied()) {
+            reads.addAll(result.getAppliedBuilder().getReadsBuilderList());
+        }
+        for (ReadDigest.Builder recorded : reads) {
+            Read read = new Read(recorded.getRead());
+            if (!read.isOfReferences()) {
+                recorded.setDigest(
+                        translated(recorded.getDigest(), read.path(), state -> state.digest(read), sequence, era));
+            }
+        }
+    }
+
+    private ByteString translated(
+            ByteString old, ConfigPath place, Function<CommitState, ByteString> digests, long sequence, int era) {
+        ByteString digest = old;
+        int reached = era;
         try {
-            for (Step step : timeline.recodingsAfter(sequence, era)) {
-                if (result.getDigest().equals(step.before().digest(path))) {
-                    result.setDigest(translated(result.getDigest(), step.after().digest(path)));
-                }
-                translate(result.getReadsBuilderList(), step);
-                if (result.hasApplied()) {
-                    translate(result.getAppliedBuilder().getReadsBuilderList(), step);
+            for (Step step : sequence < 0 ? List.<Step>of() : timeline.recodingsAfter(sequence, era)) {
+                if (step.before().era() == reached && digest.equals(digests.apply(step.before()))) {
+                    // No success may have the digest of damage, or later damaged states would count as applied.
+                    ByteString next = digests.apply(step.after());
+                    digest = next.equals(Read.DAMAGED) ? digest : next;
+                    reached = next.equals(Read.DAMAGED) ? reached : step.after().era();
                 }
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // The target becomes due, which is safe.
         }
-    }
-
-    /** No success may have the digest of damage, or later damaged states would count as applied. */
-    private static ByteString translated(ByteString old, ByteString next) {
-        return next.equals(Read.DAMAGED) ? old : next;
-    }
-
-    private static void translate(List<ReadDigest.Builder> reads, Step step) {
-        for (ReadDigest.Builder read : reads) {
-            if (!new Read(read.getRead()).isOfReferences() && step.before().isSame(read.build())) {
-                read.setDigest(translated(read.getDigest(), step.after().digest(new Read(read.getRead()))));
-            }
-        }
+        return !digest.isEmpty() && timeline.head().isRewritten(place, reached) ? OF_OTHER_ERA : digest;
     }
 
     /** Converts the applied state of a result from an era, and notes that its driver has not confirmed it in that form. */

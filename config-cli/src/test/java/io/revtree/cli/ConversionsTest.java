@@ -1,0 +1,194 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.Keyring;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Migrations that convert values, where they meet secrets, rules, folders and undo; and the recipes of the manual. */
+class ConversionsTest {
+
+    private static final String PROTO = """
+            syntax = "proto3";
+            package net;
+            import "revtree/options.proto";
+            import "revtree/rules.proto";
+            message Network {
+              repeated Device devices = 6 [(revtree.child_node) = {key: "id"}];
+            }
+            message Device {
+              string id = 1;
+              string serial_number = 2 [(revtree.unique) = true];
+              string mode = 3;
+              string mtu = 4;
+              string pw = 5 [(revtree.secret) = true];
+              repeated Route routes = 6;
+            }
+            message Route { string to = 1; string token = 2 [(revtree.secret) = true]; }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun revtree;
+    private String key;
+
+    @BeforeEach
+    void init() {
+        revtree = new CommandLineRun(folder);
+        key = folder.resolve("key").toString();
+        Keyring.generate(Path.of(key));
+        done("init", "--schema", schema("", ""), "--root", "net.Network", "--seal-with", key);
+        done("import", revtree.file("all.yaml", """
+                devices:
+                - {id: a, serial_number: S2, mode: x, pw: hunter2, routes: [{to: r, token: hunter3}]}
+                - {id: b, serial_number: S1, mode: y, mtu: jumbo}
+                """).toString());
+    }
+
+    private String schema(String old, String now) {
+        return revtree.file("net.proto", PROTO.replace(old, now)).toString();
+    }
+
+    private String done(String... args) {
+        CommandLineRun.Result result = revtree.run(args);
+        assertThat(result.code()).as("%s: %s", result.command(), result.err()).isZero();
+        return result.out();
+    }
+
+    private String refusal(String... args) {
+        CommandLineRun.Result result = revtree.run(args);
+        assertThat(result.code()).as("%s: %s", result.command(), result.out()).isEqualTo(1);
+        return result.out() + result.err();
+    }
+
+    private String revealed(String path, String field) {
+        return done("get", path, "--field", field, "--reveal", "--key-file", key)
+                .strip();
+    }
+
+    /** The second command of the recipe, with the expression that the manual gives to sed. */
+    private void copy(String from, String to) throws IOException {
+        String expression = "^( *(- )?)devices:";
+        assertThat(Files.readString(Path.of("../docs/guides/migrations.md")))
+                .contains("revtree export --reveal --format yaml | sed -E 's/" + expression
+                        + "/\\1by_serial:/' | revtree import -");
+        String renamed = done("export", "--reveal", "--format", "yaml", "--key-file", key)
+                .replaceAll("(?m)" + expression.replace("devices", from), "$1" + to + ":");
+        done("import", revtree.file("renamed.yaml", renamed).toString());
+    }
+
+    @Test
+    void aContainerGetsAnotherKeyByTheRecipe() throws IOException {
+        String old = "repeated Device devices = 6 [(revtree.child_node) = {key: \"id\"}];";
+        String added = "repeated Device by_serial = 9 [(revtree.child_node) = {key: \"serial_number\"}];";
+        assertThat(refusal("migrate", "--schema", schema("key: \"id\"", "key: \"serial_number\"")))
+                .contains("Another key or container");
+
+        done("schema", "--schema", schema(old, old + added));
+        copy("devices", "by_serial");
+        done("migrate", "--schema", schema(old, added));
+        done("schema", "--schema", schema(old, added.replace("by_serial", "devices")));
+
+        assertThat(revealed("/devices/S2", "pw")).isEqualTo("hunter2");
+        assertThat(done("get", "/devices/b", "--field", "mode", "--at", "main~4")
+                        .strip())
+                .isEqualTo("y");
+    }
+
+    @Test
+    void aListBecomesAContainerByTheRecipe() throws IOException {
+        String old = "repeated Route routes = 6;";
+        String added = "repeated Route by_target = 9 [(revtree.child_node) = {key: \"to\"}];";
+
+        done("schema", "--schema", schema(old, old + added));
+        copy("routes", "by_target");
+        done("migrate", "--schema", schema(old, added));
+        done("schema", "--schema", schema(old, added.replace("by_target", "routes")));
+
+        assertThat(revealed("/devices/a/routes/r", "token")).isEqualTo("hunter3");
+    }
+
+    @Test
+    void aSecretKeepsItsNumberAndTypeButCanBecomeAList() {
+        assertThat(refusal("migrate", "--schema", schema("pw = 5", "pw = 15"))).contains("net.Device.pw holds secrets");
+        assertThat(refusal("migrate", "--schema", schema("routes = 6", "routes = 16")))
+                .contains("net.Device.routes holds secrets");
+        assertThat(refusal("migrate", "--schema", schema("string mode = 3;", ""), "--move", "Device.mode=pw"))
+                .contains("never seals");
+
+        done("migrate", "--schema", schema("string pw", "repeated string pw"));
+        done("rekey", "--key-file", key);
+
+        assertThat(revealed("/devices/a", "pw[0]")).isEqualTo("hunter2");
+    }
+
+    @Test
+    void aSealedTextStaysAtItsPlaceEvenWithoutItsMark() {
+        done("schema", "--no-secret", "net.Device.pw");
+
+        assertThat(refusal("migrate", "--schema", schema("pw = 5 [(revtree.secret) = true]", "pw = 15")))
+                .contains("/devices/a pw", "sealed");
+    }
+
+    @Test
+    void aMigrationThatJoinsAPlainMessageWithASecretOneIsRefused() {
+        String routes = "repeated Route routes = 6;";
+        String plain = "message Device {";
+        done(
+                "schema",
+                "--schema",
+                revtree.file(
+                                "net.proto",
+                                PROTO.replace(plain, "message Hop { string to = 1; string token = 2; }" + plain)
+                                        .replace(routes, routes + " Hop hop = 7;"))
+                        .toString());
+
+        assertThat(refusal(
+                        "migrate", "--schema", schema(routes, routes + " Route hop = 7;"), "--map", "Device.mode:x=z"))
+                .contains("only one of net.Hop.token");
+    }
+
+    @Test
+    void aRuleFollowsItsFieldAndJudgesTheResult() {
+        String moved = schema("string serial_number = 2 [(revtree.unique) = true]", "string serial = 12");
+        String move = "Device.serial_number=serial";
+
+        assertThat(refusal("migrate", "--schema", moved, "--move", move, "--map", "Device.serial_number:S1=S2"))
+                .contains("unique");
+        done("migrate", "--schema", moved, "--move", move);
+
+        assertThat(refusal("set", "/devices/b", "serial=S2")).contains("unique");
+    }
+
+    @Test
+    void theFilesOfAFolderNeverTakeAMappingBack() throws IOException {
+        Path files = folder.resolve("config");
+        done("export", "--dir", files.toString(), "--split", "/devices/*");
+        done("migrate", "--schema", schema("", ""), "--map", "Device.mode:x=y", "--map", "Device.mode:y=z");
+
+        assertThat(refusal("apply", files.toString())).contains("export the folder again");
+        done("export", "--dir", files.toString());
+        done("apply", files.toString());
+
+        assertThat(Files.readString(files.resolve("devices/b.yaml"))).contains("mode: z");
+        assertThat(done("get", "/devices/b", "--field", "mode").strip()).isEqualTo("z");
+    }
+
+    @Test
+    void anUndoIsRefusedOnlyForItsOwnValueThatDoesNotFit() {
+        done("set", "/devices/b", "mode=w");
+        done("set", "/devices/b", "mtu=9000");
+        done("migrate", "--schema", schema("string mtu", "int32 mtu"));
+
+        assertThat(refusal("undo", "/devices/b", "mtu")).contains("'jumbo'");
+        done("undo", "/devices/b", "mode");
+
+        assertThat(done("get", "/devices/b")).contains("y", "9000");
+    }
+}
