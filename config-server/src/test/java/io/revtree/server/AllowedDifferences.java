@@ -27,6 +27,8 @@ final class AllowedDifferences {
             // These differ between any two servers.
             new Blank("(?m)^(date|content-length): .*", "$1"),
             new Blank("(\"(?:now|left)\":)[^,}]*", "$1"),
+            // A refusal closes the connection if the body of its request has not arrived yet.
+            new Blank("(?m)^connection: close\n", ""),
             new Blank("(?m)^(set-cookie: )[^;]*", "$1"),
             new Blank("(?m)^(# \\w+ )?revtree_server_(requests|grpc|watches).*\n?", ""));
 
