@@ -3,11 +3,8 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.SessionRefs;
-import io.revtree.internal.proto.evolution.MigrationRequest;
-import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.workflow.ledger.Ledger;
-import java.util.List;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
 final class CoreBridge implements Bridge {
@@ -20,13 +17,6 @@ final class CoreBridge implements Bridge {
     @Override
     public Schema stored(TreeSchema schema) {
         return Schema.ofStored(schema);
-    }
-
-    @Override
-    public Schema migrated(Schema stored, Schema newer, List<String> drops) {
-        return Schema.ofStored(
-                SchemaMigration.of(stored.tree(), newer.tree(), new MigrationRequest(drops, List.of(), List.of()))
-                        .result());
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.internal.tree.object.GoldenFile;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -306,6 +307,24 @@ class ConvertingMigrationTest extends MigratedTrees {
         assertThat(prepared.preview().changeId()).isEqualTo(id);
         assertThat(prepared.submit().commit().message()).endsWith("t.Dev.unused: 1 converted");
         assertThat(root.getField("/devs/c", "unused").value()).isEqualTo(7);
+    }
+
+    @Test
+    void theStoredFormOfARewriteNeverChanges() {
+        Schema next = schema(
+                "-legacy",
+                "Dev: enum.t.Mode legacy = 3",
+                "-note",
+                "Dev: .t.Bgp bgp = 20",
+                "Bgp: oneof by string note = 1",
+                "Bgp: oneof by int32 asn = 2",
+                "-metric",
+                "Route: repeated sint64 metric = 2");
+        root.migrate(Migration.to(repackaged(next)).map("legacy", "x", "MODE_X").move("Dev.note", "bgp.note"));
+
+        GoldenFile.check(
+                "schema-rewrite",
+                root.head().schema().tree().migrations().rewrites().get(0).toByteArray());
     }
 
     @Test

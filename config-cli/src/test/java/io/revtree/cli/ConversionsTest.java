@@ -2,7 +2,11 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
+import io.revtree.service.root.RootService;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,6 +182,24 @@ class ConversionsTest {
 
         assertThat(Files.readString(files.resolve("devices/b.yaml"))).contains("mode: z");
         assertThat(done("get", "/devices/b", "--field", "mode").strip()).isEqualTo("z");
+    }
+
+    @Test
+    void blameWithClearedPartsNeverNamesTheMigration() {
+        String nested = PROTO.replace("string mtu = 4;", "Link link = 14;") + "message Link { int32 speed = 1; }";
+        done("migrate", "--schema", revtree.file("net.proto", nested).toString(), "--drop", "mtu");
+        done("set", "/devices/a", "link.speed=5", "-m", "by hand");
+        done(
+                "migrate",
+                "--schema",
+                revtree.file("net.proto", nested.replace("int32", "string")).toString());
+
+        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
+                ConfigRoot root = ConfigRoot.load(store)) {
+            assertThat(new RootService(root, false).at(null).blame("/devices/a", false, true))
+                    .containsKey("link.speed")
+                    .doesNotContainKey("link");
+        }
     }
 
     @Test

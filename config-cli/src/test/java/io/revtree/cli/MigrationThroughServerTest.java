@@ -101,18 +101,20 @@ class MigrationThroughServerTest {
             String migrate = "migrate --schema %s --root net.v2.Root --move Dev.asn=bgp.asn"
                     + " --map Dev.mode:trunk=MODE_TRUNK --map Dev.mode:access=MODE_ACCESS --propose";
             served.reconcile("push", "/devs/*");
-            assertThat(anna.run(words(migrate, schema)).err()).contains("pause");
+
             CommandLineRun.Result dry = anna.run(words(migrate + " --dry-run", schema));
-            assertThat(dry.out() + dry.err()).contains("3 values converted", "pause");
-            done(anna, "pause push");
+            assertThat(dry.out() + dry.err()).contains("3 values converted", "revtree pause push");
             assertThat(done(anna, migrate, schema).out().lines())
                     .contains("net.Dev.vlan: 3 values converted", "net.Dev.unused: 0 values")
                     .endsWith("3");
             approve(ben, 3);
 
             done(walt, "set /devs/b vlan=21 -m meanwhile");
-            done(anna, "resume push");
+
             served.reconcile("push", "/devs/*");
+            CommandLineRun.Result early = anna.run("land", "3");
+            assertThat(early.code()).isEqualTo(1);
+            assertThat(early.out() + early.err()).contains("revtree pause push");
             done(anna, "pause push");
             assertThat(walt.run("land", "3").err()).contains("only admins");
             done(anna, "land 3");

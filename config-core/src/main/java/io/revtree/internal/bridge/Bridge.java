@@ -75,10 +75,7 @@ public interface Bridge {
         return SchemaEvolution.changes(CORE.compiled(older), CORE.compiled(newer));
     }
 
-    /** Returns the schema that a tree with a stored one has after a migration, or throws as the migration would. */
-    Schema migrated(Schema stored, Schema newer, List<String> drops);
-
-    /** Returns whether a schema that was read from a store has migrations. That of a client never has. */
+    /** Returns whether a stored schema has migrations. */
     static boolean hasMigrations(Schema schema) {
         return !CORE.compiled(schema).migrations().isEmpty();
     }

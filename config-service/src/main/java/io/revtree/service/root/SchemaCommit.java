@@ -5,11 +5,9 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
-import io.revtree.DeadlineException;
 import io.revtree.Migration;
 import io.revtree.PreparedCommit;
 import io.revtree.PreparedMigration;
-import io.revtree.ReconcilerException;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.SchemaMismatchException;
@@ -116,7 +114,7 @@ final class SchemaCommit {
             }
             return Outcome.previewed(
                     new ConfigPreview(List.of(), List.of(), e.violations(), e.violationCount(), null), 0);
-        } catch (SchemaMismatchException | ReconcilerException | DeadlineException e) {
+        } catch (SchemaMismatchException e) {
             if (!request.isDryRun()) {
                 throw e;
             }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param schemaAfter the schema that the commit would link
  * @param secretFields the full names of the secret fields in that schema
  * @param moves false if the branch would stay where it is
- * @param ofSecrets the violations that sealing has found
+ * @param found the violations that were found before the gate, as by sealing
  */
 public record Candidate(
         String branch,
@@ -35,4 +35,4 @@ public record Candidate(
         BlobId schemaAfter,
         Set<String> secretFields,
         boolean moves,
-        List<Violation> ofSecrets) {}
+        List<Violation> found) {}

@@ -55,7 +55,7 @@ public final class Checks {
     public Findings of(Candidate commit, Supplier<Tree> stored, TimeLimit timeLimit) {
         Findings findings = new Findings();
         rules.check(commit, stored, findings);
-        commit.ofSecrets().forEach(findings::add);
+        commit.found().forEach(findings::add);
         if (isEmpty() || !commit.moves()) {
             return findings;
         }

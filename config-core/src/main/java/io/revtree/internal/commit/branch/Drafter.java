@@ -2,6 +2,8 @@ package io.revtree.internal.commit.branch;
 
 import io.revtree.ChangeId;
 import io.revtree.ConfigPreview;
+import io.revtree.DeadlineException;
+import io.revtree.ReconcilerException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.Violation;
 import io.revtree.internal.check.gate.Candidate;
@@ -29,6 +31,7 @@ import io.revtree.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,9 @@ final class Drafter {
 
     /** Maximum number of attempts when the store does not answer. A commit does not wait for an outage to end. */
     static final int UNAVAILABLE_MAX = 6;
+
+    /** The rule of the violation by which a preview tells that a migration must wait. */
+    private static final String WORKFLOW_RULE = "workflow";
 
     private final Repository repository;
     private final String branch;
@@ -51,9 +57,9 @@ final class Drafter {
      *
      * @param tree hashed, with the types for the schema
      * @param moves false if it is the state of the head, and no commit is needed
-     * @param ofSecrets the violations that sealing has found
+     * @param found the violations that were found before the gate, as by sealing
      */
-    private record NextState(Tree tree, BlobId schema, boolean moves, List<Violation> ofSecrets) {}
+    private record NextState(Tree tree, BlobId schema, boolean moves, List<Violation> found) {}
 
     /** The {@link MigrationGuard} of this branch. */
     @FunctionalInterface
@@ -105,7 +111,18 @@ final class Drafter {
         return repository.reading(base.commit(), () -> {
             BranchUpdate update = allowed(base, wanted);
             NextState next = nextState(base, info, update);
-            checkMigrations(base, update, next);
+            try {
+                checkMigrations(base, update, next);
+            } catch (ReconcilerException | DeadlineException notYet) {
+                // A review can take days, and needs the id of the change. Reconcilers are paused only for the landing.
+                Violation obstacle = new Violation("/", "", WORKFLOW_RULE, String.valueOf(notYet.getMessage()));
+                next = new NextState(
+                        next.tree(),
+                        next.schema(),
+                        next.moves(),
+                        Stream.concat(next.found().stream(), Stream.of(obstacle))
+                                .toList());
+            }
             return gate.preview(candidate(base, info, update, next));
         });
     }
@@ -195,7 +212,7 @@ final class Drafter {
             return commit(base, info.saying(info.message() + body), next, end.merged());
         }
         checkMigrations(base, update, next);
-        if (!gate.isOpenTo(info, next.schema()) || !next.ofSecrets().isEmpty()) {
+        if (!gate.isOpenTo(info, next.schema()) || !next.found().isEmpty()) {
             gate.pass(candidate(base, info, update, next));
         }
         if (!next.moves()) {
@@ -204,15 +221,12 @@ final class Drafter {
         if (update instanceof BranchUpdate.Restart) {
             return restart(base, info, next);
         }
+        if (update instanceof BranchUpdate.Migrate migrate) {
+            return commit(base, info.saying(info.message() + migrate.counts()), next, null);
+        }
         return update instanceof BranchUpdate.FastForward forward
                 ? fastForward(base, forward)
-                : commit(
-                        base,
-                        update instanceof BranchUpdate.Migrate migrate
-                                ? info.saying(info.message() + migrate.counts())
-                                : info,
-                        next,
-                        update.secondParent());
+                : commit(base, info, next, update.secondParent());
     }
 
     /** Refuses values in removed fields, and a migration for which the workflows of the branch are not ready. */
@@ -222,12 +236,10 @@ final class Drafter {
             return;
         }
         if (!(update instanceof BranchUpdate.FastForward)) {
-            RemovedFieldCheck.refuseValues(
-                    schema,
-                    update instanceof BranchUpdate.Migrate
-                            ? converted(base, update, next.tree(), next.schema())
-                            : start(base, update, next.tree(), next.schema()),
-                    next.tree());
+            Tree before = update instanceof BranchUpdate.Migrate
+                    ? converted(base, update, next.tree(), next.schema())
+                    : start(base, update, next.tree(), next.schema());
+            RemovedFieldCheck.refuseValues(schema, before, next.tree());
         }
         if (repository.schemas().bringsMigration(base.commit().schema(), next.schema())) {
             migrations.admit(base, next.tree(), next.schema());
@@ -333,7 +345,7 @@ final class Drafter {
                 next.schema(),
                 repository.schemas().read(next.schema()).secretFields(),
                 next.moves(),
-                next.ofSecrets());
+                next.found());
     }
 
     /** Returns the schema if it is a new one, and the objects of the tree that the base does not have. */

@@ -11,7 +11,7 @@ public record MigrationRequest(List<String> drops, List<Move> moves, List<Mappin
 
     public static final MigrationRequest NONE = new MigrationRequest(List.of(), List.of(), List.of());
 
-    /** @param place a path with dots, from the new version of the message that is named in the field */
+    /** Another place for the values of a field: a path with dots, from the new version of the message that the field names. */
     public record Move(String field, String place) {}
 
     /** The new spelling of an old value. */
