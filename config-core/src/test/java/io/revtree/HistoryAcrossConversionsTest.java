@@ -86,7 +86,9 @@ class HistoryAcrossConversionsTest extends MigratedTrees {
         into.merge(catchesUp ? "main" : "old");
 
         assertThat(text(into, "/devs/c")).isEqualTo("{id:c,legacy:MODE_X,hops:[{metric:4}],mtu:1,bgp:{note:old}}");
-        assertThat(into.blame("/devs/c").get("bgp.note").message()).startsWith("put");
+        assertThat(into.blame("/devs/c"))
+                .hasEntrySatisfying(
+                        "bgp.note", commit -> assertThat(commit.message()).startsWith("put"));
     }
 
     @Test

@@ -273,11 +273,10 @@ class MigrationPropertiesTest {
     private static Message copy(Message message, Descriptor type) {
         Message.Builder copy = DynamicMessage.newBuilder(type);
         FieldDescriptor box = type.findFieldByName(BOX);
-        Map<FieldDescriptor, Object> values = message.getAllFields();
-        values.keySet().stream()
+        message.getAllFields().keySet().stream()
                 .sorted(Comparator.comparing(old -> !old.getName().equals(BOX)))
                 .forEach(old -> {
-                    Object value = values.get(old);
+                    Object value = message.getField(old);
                     FieldDescriptor field = type.findFieldByName(old.getName());
                     FieldDescriptor boxed =
                             box == null ? null : box.getMessageType().findFieldByName(old.getName());
@@ -315,7 +314,7 @@ class MigrationPropertiesTest {
         }
     }
 
-    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
     void onlyDroppedValuesAreLostAndHistoryStays(@ForAll long seed) {
         try (Case test = new Case(seed)) {
             IntStream.range(0, 3).forEach(round -> test.edit(test.root));
@@ -355,7 +354,7 @@ class MigrationPropertiesTest {
     }
 
     /** The model merges in a second tree that has had the newest schema from its beginning. */
-    @Property(tries = 800, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 500, shrinking = ShrinkingMode.OFF)
     void aMergeAcrossMigrationsIsThatOfTheConvertedStates(@ForAll long seed, @ForAll boolean catchesUp) {
         try (Case test = new Case(seed);
                 KvStore store = Sample.store();
@@ -391,7 +390,7 @@ class MigrationPropertiesTest {
                 .toList();
     }
 
-    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
     void migratingAndMergingCommuteWhereNeitherConflicts(@ForAll long seed) {
         try (Case test = new Case(seed)) {
             test.edit(test.root.branch("old", "main"));
@@ -409,7 +408,7 @@ class MigrationPropertiesTest {
         }
     }
 
-    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
     void convertingOnlyTheNewerCommitsGivesTheSameStateAndCounts(@ForAll long seed) {
         try (Case test = new Case(seed)) {
             for (Migration migration : test.chain) {

@@ -391,7 +391,7 @@ public final class Schemas {
         }
         return cache.get(id, () -> {
             TreeSchema schema = decode(object(id));
-logs.put(id, schema.migrations());
+            logs.put(id, schema.migrations());
             if (isOwn) {
                 schema.rememberNamesOf(program);
             }

@@ -39,9 +39,9 @@ public record WireValue(int wireType, long bits, ByteString bytes) {
     }
 
     /** Splits a message into its fields by number, or throws {@link io.revtree.CorruptObjectException}. */
-    static SortedMap<Integer, List<WireValue>> fieldsOf(ByteString message) {
+    static SortedMap<Integer, List<WireValue>> fieldsOf(ByteString encoded) {
         SortedMap<Integer, List<WireValue>> fields = new TreeMap<>();
-        for (WireCursor field = new WireCursor(message.toByteArray(), 0, message.size()); field.next(); ) {
+        for (WireCursor field = new WireCursor(encoded.toByteArray(), 0, encoded.size()); field.next(); ) {
             int type = field.wireType();
             fields.computeIfAbsent(field.number(), number -> new ArrayList<>(1))
                     .add(
@@ -49,7 +49,7 @@ public record WireValue(int wireType, long bits, ByteString bytes) {
                                 case WireFormat.WIRETYPE_VARINT -> of(type, field.varint());
                                 case WireFormat.WIRETYPE_FIXED32 -> of(type, field.fixed() & 0xffff_ffffL);
                                 case WireFormat.WIRETYPE_FIXED64 -> of(type, field.fixed());
-                                default -> new WireValue(type, 0, message.substring(field.from(), field.end()));
+                                default -> new WireValue(type, 0, encoded.substring(field.from(), field.end()));
                             });
         }
         return fields;
