@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.internal.tree.object.GoldenFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -325,6 +327,31 @@ class ConvertingMigrationTest extends MigratedTrees {
         GoldenFile.check(
                 "schema-rewrite",
                 root.head().schema().tree().migrations().rewrites().get(0).toByteArray());
+    }
+
+    @Test
+    void aSteadyWriterNeitherStarvesTheMigrationNorLosesACommit() {
+        addDevices(root, 5_000);
+        ConfigRoot writer = closing(ConfigRoot.load(store));
+        Migration migration = Migration.to(schema("-legacy", "Dev: string legacy = 20"));
+        CompletableFuture<Commit> migrating = CompletableFuture.supplyAsync(() -> root.migrate(migration));
+
+        List<String> written = new ArrayList<>();
+        for (int i = 0; !migrating.isDone(); i++) {
+            try {
+                writer.add("/spares", dev(FIRST, "{id: w" + i + ", legacy: kept}"));
+                written.add("/spares/w" + i);
+            } catch (SchemaMismatchException e) {
+                break; // the migration has landed
+            }
+        }
+        migrating.join();
+
+        ConfigSnapshot after = root.refresh();
+        assertThat(written)
+                .allSatisfy(path ->
+                        assertThat(after.getField(path, "legacy").value()).isEqualTo("kept"));
+        assertThat(after.count("/spares")).isEqualTo(2L + written.size());
     }
 
     @Test

@@ -300,9 +300,11 @@ class MigrationTest extends MigratedTrees {
 
     @Test
     void aStoreThatFailsAtAnyCallIsLeftWithTheOldStateOrTheNewOne() {
+        Migration migration = Migration.to(schema("-spares", "-legacy", "Dev: bytes legacy = 20"))
+                .drop("spares");
         addDevices(root, 700); // several batches
         String before = text(root, "/");
-        root.migrate(dropping("legacy", "spares"));
+        root.migrate(migration);
         String after = text(root, "/");
         Set<String> seen = new HashSet<>();
         for (int calls = 1; !seen.contains(after); calls++) {
@@ -311,14 +313,14 @@ class MigrationTest extends MigratedTrees {
                 FaultyStore dying = FaultyStore.over(new SmallBatchStore(engine), 1);
                 try (ConfigRoot process = ConfigRoot.load(dying)) {
                     dying.downFrom(calls);
-                    process.migrate(dropping("legacy", "spares"));
+                    process.migrate(migration);
                 } catch (StoreException e) {
                     // The process ends here.
                 }
                 try (ConfigRoot next = ConfigRoot.load(engine)) {
                     seen.add(text(next, "/"));
                     assertThat(next.verify().faults()).isEmpty();
-                    next.migrate(dropping("legacy", "spares"));
+                    next.migrate(migration);
                     assertThat(text(next, "/")).isEqualTo(after);
                 }
             }

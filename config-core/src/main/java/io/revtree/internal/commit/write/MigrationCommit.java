@@ -201,7 +201,7 @@ public final class MigrationCommit implements PreparedCommit {
         }
 
         String message() {
-            String steps = SchemaMigration.described(List.of(plan.steps()));
+            String steps = plan.steps().described();
             return steps.isEmpty() ? "migrate" : "migrate: " + steps;
         }
 

@@ -224,10 +224,9 @@ public record SchemaMigration(
         }
     }
 
-    /** Returns a few words for the first steps of some migrations. */
-    public static String described(List<MigrationLog.Entry> migrations) {
+    private static String described(List<MigrationLog.Entry> migrations) {
         return SchemaProblems.firstOf(
-                migrations.stream().flatMap(MigrationLog.Entry::described).toList());
+                migrations.stream().map(MigrationLog.Entry::described).toList());
     }
 
     /** Returns the field with a name; null if an earlier migration has removed it, so that a script can be run again. */

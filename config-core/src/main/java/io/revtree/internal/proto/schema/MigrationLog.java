@@ -61,16 +61,23 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
             removed = sorted(removed);
         }
 
-        /** Returns a few words for each step. */
-        public Stream<String> described() {
+        /** Returns a few words for the first steps; empty if there are none. */
+        public String described() {
             List<String> converted = Stream.ofNullable(rewrite)
                     .flatMap(Steps::of)
-                    .map(step -> "convert " + step.getField())
+                    .map(step -> step.getField())
                     .distinct()
                     .toList();
-            return Stream.concat(
-                    rewrite != null && converted.isEmpty() ? Stream.of("rename types") : converted.stream(),
-                    removed.stream().map(field -> "remove " + field));
+            List<String> parts = new ArrayList<>();
+            if (rewrite != null) {
+                parts.add(converted.isEmpty() ? "rename types" : "convert " + SchemaProblems.firstOf(converted));
+            }
+            if (!removed.isEmpty()) {
+                parts.add("remove "
+                        + SchemaProblems.firstOf(
+                                removed.stream().map(RemovedField::toString).toList()));
+            }
+            return String.join("; ", parts);
         }
     }
 
