@@ -388,9 +388,9 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Gives this branch another schema, and converts or removes its values, in one commit. If fields are only removed, a program with the older
-     * schema goes on until it sets one of them. Any other migration needs a root without a schema of its own, and stops the programs that have
-     * one. Programs of release 0.3 always stop.
+     * Gives this branch another schema, and converts or removes its values, in one commit. If fields are only removed, a program with the
+     * older schema goes on until it sets one of them. Any other migration needs a root without a schema of its own, and stops the programs
+     * that have one. Programs of release 0.3 always stop.
      *
      * @param migration the new schema, and the instructions for its fields
      * @return the new commit, or the head if the schema is stored already

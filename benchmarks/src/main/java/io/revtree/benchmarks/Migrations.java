@@ -34,7 +34,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Timeout;
 
-/** The removal and conversion of fields in a large tree in a small heap, beside its import. Each step opens the tree anew, as a command does. */
+/**
+ * The removal and conversion of fields in a large tree in a small heap, beside its import. Each step opens the tree anew, as a command
+ * does.
+ */
 @Fork(
         value = 1,
         jvmArgs = {"-Xms1g", "-Xmx1g", Heap.COLLECTOR, Heap.PRE_TOUCH})

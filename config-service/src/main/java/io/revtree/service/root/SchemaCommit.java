@@ -35,7 +35,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One upgrade of a schema or one migration. A proposal runs it twice: as a preview on its target, and on its own branch. Not thread-safe. */
+/**
+ * One upgrade of a schema or one migration. A proposal runs it twice: as a preview on its target, and on its own branch. Not thread-safe.
+ */
 final class SchemaCommit {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaCommit.class);

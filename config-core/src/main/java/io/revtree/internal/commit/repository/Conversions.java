@@ -71,8 +71,8 @@ public final class Conversions {
     }
 
     /**
-     * Converts a hashed state with one schema for another, and leaves out the values that do not fit. The memory follows its differences from a
-     * state with that other schema, and without a rewrite so does the time.
+     * Converts a hashed state with one schema for another, and leaves out the values that do not fit. The memory follows its differences
+     * from a state with that other schema, and without a rewrite so does the time.
      *
      * @param like that state, hashed and with the same context
      */

@@ -266,7 +266,8 @@ public final class Schemas {
             if (!bases.contains(older)) {
                 throw new SchemaMismatchException(
                         "one side has changed the schema, and the other has converted values by a migration;"
-                                + " run the same revtree migrate on the first side, with its own additions, and merge then. If these hold a message that the migration converts, make them again on a new branch instead");
+                                + " run the same revtree migrate on the first side, with its own additions, and merge then. If"
+                                + " these hold a message that the migration converts, make them again on a new branch instead");
             }
             return readable(newer);
         }
@@ -314,8 +315,10 @@ public final class Schemas {
             throw new SchemaMismatchException(
                     era > own
                             ? "a migration converts the values of this branch, and a program with a schema of its own does not follow that;"
-                                    + " start it again with the new schema. To make or merge such a migration, use the shell, or a root without a schema"
-                            : "this branch lacks a migration that has converted the values of the program's branch; merge it with the shell first");
+                                    + " start it again with the new schema. To make or merge such a migration, use the shell, or a"
+                                    + " root without a schema"
+                            : "this branch lacks a migration that has converted the values of the program's branch; merge it with"
+                                    + " the shell first");
         }
     }
 

@@ -106,8 +106,8 @@ public final class CombinedSchemas {
     }
 
     /**
-     * Returns the older schema as a rewrite leaves it: with the newer types, its own options at their new places, and the newer secrets among the
-     * fields that have no older values. The newer schema is an ordinary upgrade of that.
+     * Returns the older schema as a rewrite leaves it: with the newer types, its own options at their new places, and the newer secrets
+     * among the fields that have no older values. The newer schema is an ordinary upgrade of that.
      */
     static TreeSchema rewritten(TreeSchema older, TreeSchema newer, FieldPairing pairing) {
         OwnerOptions carried =

@@ -30,7 +30,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles a {@link FieldPairing} into the rewrite that a migration stores, and refuses the changes that no rewrite can make. Used once. */
+/**
+ * Compiles a {@link FieldPairing} into the rewrite that a migration stores, and refuses the changes that no rewrite can make. Used once.
+ */
 final class RewritePlan {
 
     static final String RECIPES = " See \"Another key or container\" in docs/guides/migrations.md";
@@ -263,11 +265,10 @@ final class RewritePlan {
         pairing.allLinks()
                 .filter(link -> older.secretFields().contains(link.source().getFullName())
                         != result.secretFields().contains(link.target().getFullName()))
-                .forEach(
-                        link -> problems.add(
-                                "only one of " + link.source().getFullName() + " and its new field "
-                                        + link.target().getFullName()
-                                        + " is a secret, and a migration never seals or unseals a value; mark them alike first, with revtree schema --secret"));
+                .forEach(link -> problems.add("only one of " + link.source().getFullName() + " and its new field "
+                        + link.target().getFullName()
+                        + " is a secret, and a migration never seals or unseals a value; mark them alike first,"
+                        + " with revtree schema --secret"));
         steps.forEach((link, step) -> {
             boolean keepsTexts = link.keepsNumber()
                     && link.source().getType() == link.target().getType()

@@ -216,11 +216,11 @@ public record SchemaMigration(
     /** Throws {@link SchemaMismatchException} unless the newer schema has all migrations of the older one. */
     public static void checkIncludes(TreeSchema newer, TreeSchema older) {
         if (!newer.migrations().includes(older.migrations())) {
-            throw new SchemaMismatchException(
-                    "the two sides have different migrations, which do not merge: ("
-                            + described(older.migrations().beyond(newer.migrations())) + ") and ("
-                            + described(newer.migrations().beyond(older.migrations()))
-                            + "). Equal steps differ if the schemas hold their messages at other places. Create a new branch from one side, and cherry-pick or repeat the other commits there");
+            throw new SchemaMismatchException("the two sides have different migrations, which do not merge: ("
+                    + described(older.migrations().beyond(newer.migrations())) + ") and ("
+                    + described(newer.migrations().beyond(older.migrations()))
+                    + "). Equal steps differ if the schemas hold their messages at other places. Create a new branch from"
+                    + " one side, and cherry-pick or repeat the other commits there");
         }
     }
 

@@ -59,7 +59,10 @@ public final class NodeCodec implements ValueDecoder<Node> {
         return shape;
     }
 
-    /** Returns the version of a message's type if it is older than the schema that the program has followed. Refuses one from before a rewrite. */
+    /**
+     * Returns the version of a message's type if it is older than the schema that the program has followed. Refuses one from before a
+     * rewrite.
+     */
     @Nullable
     OlderVersion olderVersion(Descriptor given) {
         if (given == type.descriptor() || (!context.followsSchemas() && context.era() == 0)) {

@@ -137,8 +137,8 @@ public final class Tree {
     }
 
     /**
-     * Returns this tree with the types of another era, which find all its nodes, but may misread their own fields. It serves a conversion, or
-     * a comparison of bytes. All of it must be in the store.
+     * Returns this tree with the types of another era, which find all its nodes, but may misread their own fields. It serves a conversion,
+     * or a comparison of bytes. All of it must be in the store.
      */
     public Tree across(TreeContext other) {
         return other == context

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts states from before a migration for a later schema: by the rewrites since, and then by taking out the values of removed fields. The
- * migration itself and all uses of older history go through it. Nodes keep their places, so it takes hashed trees with the types of any
+ * Converts states from before a migration for a later schema: by the rewrites since, and then by taking out the values of removed fields.
+ * The migration itself and all uses of older history go through it. Nodes keep their places, so it takes hashed trees with the types of any
  * version. It keeps these types, and all nodes that do not change. Thread-safe.
  */
 public final class ForwardConversion {
@@ -97,8 +97,8 @@ public final class ForwardConversion {
     }
 
     /**
-     * Converts a node or a container, with all below it. The cost follows the nodes whose types can change. A place in a removed field stays
-     * as it is.
+     * Converts a node or a container, with all below it. The cost follows the nodes whose types can change. A place in a removed field
+     * stays as it is.
      *
      * @param like a converted tree of the same context. The result shares the nodes that it has too, and so takes no memory for them; null
      *     for none

@@ -147,8 +147,8 @@ final class CommitState {
     }
 
     /**
-     * Returns a {@link #content} of a target from an era as the rewrites since have converted it. It keeps the values of removed fields, which
-     * the device still has. It is empty for a later era, as after a reset of the branch.
+     * Returns a {@link #content} of a target from an era as the rewrites since have converted it. It keeps the values of removed fields,
+     * which the device still has. It is empty for a later era, as after a reset of the branch.
      */
     ByteString rewritten(String target, ByteString copy, int era) {
         if (era >= era() || copy.isEmpty()) {

@@ -88,8 +88,8 @@ final class Timeline {
     }
 
     /**
-     * Returns the steps after a sequence that gave values other bytes and no other meaning, oldest first: those that only sealed secrets anew,
-     * and the rewrites of migrations. Pruned ones are missing.
+     * Returns the steps after a sequence that gave values other bytes and no other meaning, oldest first: those that only sealed secrets
+     * anew, and the rewrites of migrations. Pruned ones are missing.
      *
      * @param era that at the sequence
      */
