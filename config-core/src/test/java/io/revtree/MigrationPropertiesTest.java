@@ -314,7 +314,7 @@ class MigrationPropertiesTest {
         }
     }
 
-    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
     void onlyDroppedValuesAreLostAndHistoryStays(@ForAll long seed) {
         try (Case test = new Case(seed)) {
             IntStream.range(0, 3).forEach(round -> test.edit(test.root));
@@ -354,7 +354,7 @@ class MigrationPropertiesTest {
     }
 
     /** The model merges in a second tree that has had the newest schema from its beginning. */
-    @Property(tries = 500, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 800, shrinking = ShrinkingMode.OFF)
     void aMergeAcrossMigrationsIsThatOfTheConvertedStates(@ForAll long seed, @ForAll boolean catchesUp) {
         try (Case test = new Case(seed);
                 KvStore store = Sample.store();
@@ -390,7 +390,7 @@ class MigrationPropertiesTest {
                 .toList();
     }
 
-    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
     void migratingAndMergingCommuteWhereNeitherConflicts(@ForAll long seed) {
         try (Case test = new Case(seed)) {
             test.edit(test.root.branch("old", "main"));
@@ -408,7 +408,7 @@ class MigrationPropertiesTest {
         }
     }
 
-    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
     void convertingOnlyTheNewerCommitsGivesTheSameStateAndCounts(@ForAll long seed) {
         try (Case test = new Case(seed)) {
             for (Migration migration : test.chain) {
