@@ -9,6 +9,7 @@ import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RandomMovesTest extends Campuses {
 
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
+    private static final String WIPED_BY_RETRY =
+            "add e, begin e, end e, replace e b, begin e, fail e, begin b, end b, begin e";
     private static final int SEEDS = Integer.getInteger("revtree.moves.seeds", 60);
 
     @Test
@@ -61,6 +64,13 @@ class RandomMovesTest extends Campuses {
                         + " end d, begin b, begin c, end c, end b",
                 // A removal wipes and fails. Its path gets another device, which is removed during its call.
                 "add e, begin e, end e, replace e b, begin e, begin b, end b, fail e, add e, begin e, rm e, end e",
+                // A removal wipes at its second attempt, and never succeeds: its path gets another device, which may
+                // move on.
+                WIPED_BY_RETRY + ", fail e, add e",
+                WIPED_BY_RETRY + ", add e, fail e",
+                WIPED_BY_RETRY + ", fail e, add e, look, mv e c",
+                WIPED_BY_RETRY + ", fail e, add c, begin c, end c, mv c e",
+                "add e, begin e, end e, replace e b, begin e, fail e, begin e, begin b, end b, fail e, add e",
                 // The records lose the sequences of their commits.
                 "add e, begin e, end e, replace e b, copy",
                 "add e, begin e, end e, replace e b, recreate",
@@ -71,6 +81,29 @@ class RandomMovesTest extends Campuses {
         Run run = new Run(create(0), true);
         List.of(script.split(", ")).forEach(run::take);
         run.finish("script");
+    }
+
+    @Test
+    void aRemovalThatFailsForGoodRepeatsTheAdditionsThatOvertookIt() {
+        ConfigRoot root = create(0);
+        Run run = new Run(root, true);
+        List.of(WIPED_BY_RETRY.split(", ")).forEach(run::take);
+        assertThat(status(root, "b").state()).isEqualTo(TargetStatus.State.APPLIED);
+
+        run.take("refuse e");
+
+        assertThat(status(root, "b").state()).isEqualTo(TargetStatus.State.DUE);
+    }
+
+    @Test
+    void aRemovalThatNeverBeganRepeatsNoAddition() {
+        ConfigRoot root = create(0);
+        Run run = new Run(root, true);
+
+        List.of("add e, begin e, end e, replace e b, look, add e, begin b, end b, begin e, end e".split(", "))
+                .forEach(run::take);
+
+        assertThat(status(root).hasArrived()).isTrue();
     }
 
     private static final class Run {

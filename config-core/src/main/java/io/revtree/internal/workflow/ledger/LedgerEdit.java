@@ -112,6 +112,9 @@ public final class LedgerEdit {
         if (last == null && !call.isRemoved()) {
             records.beginAddition(old);
         }
+        if (old.getWipes() && !wipes(call)) {
+            repeatAdditions(old); // the removal is given up
+        }
         OpenCall.Builder open = OpenCall.newBuilder()
                 .setNumber(number)
                 .setLease(header.getLease())
@@ -123,6 +126,7 @@ public final class LedgerEdit {
         records.putPending(
                 path,
                 pending.setOpen(open)
+                        .setWipes(wipes(call))
                         .setUncertain(true)
                         .setAttempts(attempt.count())
                         .clearNextTry()
@@ -148,14 +152,26 @@ public final class LedgerEdit {
         return repeats;
     }
 
+    private static boolean wipes(Assignment call) {
+        return call.isRemoved() && call.destination().isEmpty();
+    }
+
+    /** Repeats the additions that may have overtaken a removal, and be of the device that it has wiped. */
+    private void repeatAdditions(Pending removal) {
+        if (removal.getLeft() > 0) {
+            records.addedSince(removal.getLeft()).forEach(this::repeat);
+        }
+    }
+
     private static Pending.Builder withTried(Pending.Builder pending, ByteString state) {
         return state.isEmpty() ? pending : pending.setTried(state);
     }
 
     private Pending.Builder endedInDoubt(Pending.Builder pending, Assignment call) {
         ByteString state = call.content();
+        boolean isOvertaken = records.hasBegunAdditionSince(pending.getLeft());
         return withTried(
-                pending.clearOpen(),
+                pending.clearOpen().setWipes(pending.getWipes() && isOvertaken),
                 hasOtherSchema(call)
                         ? comparison
                                 .resealer()
@@ -177,8 +193,8 @@ public final class LedgerEdit {
             records.putPending(path, HeadComparison.dueAtOnce(old.toBuilder().clearOpen()));
             return;
         }
-        if (call.isRemoved() && !isMove && old.getLeft() > 0) {
-            records.addedSince(old.getLeft()).forEach(this::repeat);
+        if (wipes(call)) {
+            repeatAdditions(old);
         }
         if (call.isRemoved() && !old.getMovedTo().isEmpty()) {
             repeat(old.getMovedTo()); // a node that has moved on has waited only for its last path
@@ -254,7 +270,10 @@ public final class LedgerEdit {
             comparison.hurry(pending, call.path(), result, firstAfter(call));
             HeadComparison.dueAtOnce(pending);
         } else if (backoff == null) {
-            pending.setWaits(true);
+            if (pending.getWipes()) {
+                repeatAdditions(old);
+            }
+            pending.setWaits(true).clearWipes();
         } else {
             pending.setNextTry(now + TimeUnit.MICROSECONDS.convert(backoff));
         }

@@ -239,9 +239,13 @@ final class Records {
         header.setAdded(Math.max(header.getAdded(), row.getMovedFrom().isEmpty() ? added(row) : row.getAdded()));
     }
 
+    boolean hasBegunAdditionSince(long sequence) {
+        return header.getAdded() >= sequence;
+    }
+
     /** Returns the targets whose nodes were added at or after a sequence, if any such addition has begun. */
     Stream<String> addedSince(long sequence) {
-        if (header.getAdded() < sequence) {
+        if (!hasBegunAdditionSince(sequence)) {
             return Stream.empty();
         }
         return Stream.concat(
