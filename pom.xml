@@ -953,6 +953,7 @@
                   <revtree.edits>100</revtree.edits>
                   <revtree.it.url>memory:{tree}</revtree.it.url>
                   <revtree.regions.seeds>30</revtree.regions.seeds>
+                  <revtree.rounds.divisor>16</revtree.rounds.divisor>
                   <revtree.sim.seeds>4</revtree.sim.seeds>
                   <revtree.yaml.runs>500</revtree.yaml.runs>
                   <revtree.yaml.seeds>500</revtree.yaml.seeds>

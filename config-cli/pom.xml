@@ -15,8 +15,8 @@
   <description>The revtree command: one runnable jar with every backend.</description>
 
   <properties>
-    <!-- The tests of this module take the longest. Two JVMs share their classes. -->
-    <forkCount>2</forkCount>
+    <!-- The tests of this module take the longest, and wait a third of that time for disks and processes. -->
+    <forkCount>3</forkCount>
     <keycloak.skip>true</keycloak.skip>
   </properties>
 

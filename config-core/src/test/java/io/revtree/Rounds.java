@@ -1,14 +1,15 @@
 package io.revtree;
 
-/** Number of rounds of a random test: all with {@code -Drevtree.long=true}, otherwise a quarter. */
+/** Number of rounds of a random test: all with {@code -Drevtree.long=true}, a sixteenth in the quick tier, and otherwise a quarter. */
 public final class Rounds {
 
     private static final boolean LONG = Boolean.getBoolean("revtree.long") || Boolean.getBoolean("revtree.it.long");
+    private static final int DIVISOR = LONG ? 1 : Integer.getInteger("revtree.rounds.divisor", 4);
 
     private Rounds() {}
 
     /** Returns the rounds of this run, given those of a long run. */
     public static int of(int all) {
-        return LONG ? all : (all + 3) / 4;
+        return (all + DIVISOR - 1) / DIVISOR;
     }
 }
