@@ -154,7 +154,7 @@ public final class MigrateCommand extends ServiceCommand {
 
     private static String remedy(List<Violation> violations) {
         if (violations.stream().allMatch(violation -> violation.rule().equals("workflow"))) {
-            return "Nothing else stops the migration, and it can be proposed before";
+            return "Nothing else stops the migration, and --propose works already";
         }
         return violations.stream().anyMatch(violation -> violation.rule().equals("migration"))
                 ? "Mend the data first, or give the new values with --map FIELD:OLD=NEW"

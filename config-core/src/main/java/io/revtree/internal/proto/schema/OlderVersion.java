@@ -18,7 +18,6 @@ public record OlderVersion(Descriptor descriptor, MessageShape shape, MessageSha
 
     /** Returns the version of a given type; null unless the node's type has all of it that no migration has removed, and more. */
     public static @Nullable OlderVersion of(Descriptor given, NodeType type, MigrationLog migrations) {
-
         if (!SchemaExtension.missing(type.descriptor(), given, migrations).isEmpty()
                 || SchemaExtension.missing(given, type.descriptor(), MigrationLog.NONE)
                         .isEmpty()) {
