@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations that convert values, where they meet secrets, rules, folders and undo; and the recipes of the manual. */
 class ConversionsTest {
@@ -185,6 +187,18 @@ class ConversionsTest {
     }
 
     @Test
+    void aFolderOfABranchWithAnotherMappingIsRefused() {
+        String files = folder.resolve("config").toString();
+        done("branch", "trial");
+        done("migrate", "--schema", schema("", ""), "--map", "Device.mode:x=w", "--branch", "trial");
+        done("migrate", "--schema", schema("", ""), "--map", "Device.mode:y=z");
+        done("export", "--dir", files, "--split", "/devices/*", "--branch", "trial");
+
+        assertThat(refusal("apply", files)).contains("export the folder again");
+        done("apply", files, "--branch", "trial");
+    }
+
+    @Test
     void blameWithClearedPartsNeverNamesTheMigration() {
         String nested = PROTO.replace("string mtu = 4;", "Link link = 14;") + "message Link { int32 speed = 1; }";
         done("migrate", "--schema", revtree.file("net.proto", nested).toString(), "--drop", "mtu");
@@ -202,15 +216,18 @@ class ConversionsTest {
         }
     }
 
-    @Test
-    void anUndoIsRefusedOnlyForItsOwnValueThatDoesNotFit() {
-        done("set", "/devices/b", "mode=w");
-        done("set", "/devices/b", "mtu=9000");
+    @ParameterizedTest
+    @ValueSource(strings = {"c", "7"})
+    void anUndoIsRefusedOnlyForItsOwnValueThatDoesNotFit(String id) {
+        String device = "/devices/" + id;
+        done("mv", "/devices/b", device);
+        done("set", device, "mode=w");
+        done("set", device, "mtu=9000");
         done("migrate", "--schema", schema("string mtu", "int32 mtu"));
 
-        assertThat(refusal("undo", "/devices/b", "mtu")).contains("'jumbo'");
-        done("undo", "/devices/b", "mode");
+        assertThat(refusal("undo", device, "mtu")).contains("'jumbo'");
+        done("undo", device, "mode");
 
-        assertThat(done("get", "/devices/b")).contains("y", "9000");
+        assertThat(done("get", device)).contains("y", "9000");
     }
 }

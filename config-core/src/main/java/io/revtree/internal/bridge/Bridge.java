@@ -22,9 +22,12 @@ import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.internal.proto.value.LeafDiff;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.proto.wire.ByteWriter;
+import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.workflow.ledger.Ledger;
 import java.lang.reflect.Constructor;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -80,11 +83,20 @@ public interface Bridge {
         return !CORE.compiled(schema).migrations().isEmpty();
     }
 
-    /** Returns how many migrations of a stored schema have given values another spelling, so that older texts mean something else. */
-    static int mappingCount(Schema schema) {
-        return (int) CORE.compiled(schema).migrations().rewrites().stream()
-                .filter(rewrite -> Steps.of(rewrite).anyMatch(step -> step.getMappingsCount() > 0))
-                .count();
+    /**
+     * Returns a hash of the steps that have given values another spelling, so that older texts mean something else; null if the migrations
+     * of a stored schema have no such step.
+     */
+    static @Nullable String mappingsHash(Schema schema) {
+        ByteWriter steps = new ByteWriter();
+        CORE.compiled(schema).migrations().rewrites().stream()
+                .flatMap(Steps::of)
+                .filter(step -> step.getMappingsCount() > 0)
+                .forEach(step -> steps.bytes(step.toByteArray()));
+        byte[] bytes = steps.toByteArray();
+        return bytes.length == 0
+                ? null
+                : HexFormat.of().formatHex(Envelope.newDigest().digest(bytes));
     }
 
     /** Returns whether a stored schema has a migration that another one lacks. */

@@ -13,6 +13,7 @@ import io.revtree.internal.proto.schema.NodeType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,12 @@ public final class PathDeclaration {
             at = Objects.requireNonNull(at.child(segments.get(i)));
         }
         return at;
+    }
+
+    /** Returns whether a canonical path leads through a container without keys, so that it can come to name another node. */
+    public static boolean hasPosition(Schema schema, ConfigPath path) {
+        return Stream.iterate(path, place -> !place.isRoot(), ConfigPath::above)
+                .anyMatch(place -> of(schema, place).field().form() == ChildField.Form.LISTED);
     }
 
     private static PathDeclaration of(ChildField field) {

@@ -139,7 +139,7 @@ public final class FolderExport {
         refuseHiddenParts(name, layout);
         Map<ConfigPath, Message> wanted = TreeFiles.read(state, layout, listener);
         List<String> canonical = layout.patterns.patterns();
-        Manifest unexported = new Manifest(name, canonical, null, canonical, List.of(), 0);
+        Manifest unexported = new Manifest(name, canonical, null, canonical, List.of(), null);
         List<String> gone = new ArrayList<>();
         Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
         FolderFaults unreadable = new FolderFaults();
@@ -212,7 +212,7 @@ public final class FolderExport {
                         commit,
                         keepsCommit && old != null ? old.exportedPatterns() : canonical,
                         longKeys(names),
-                        Bridge.mappingCount(state.schema())),
+                        Bridge.mappingsHash(state.schema())),
                 isSameFolder);
         return new Result(due.size(), gone.size(), unchanged);
     }
@@ -397,7 +397,7 @@ public final class FolderExport {
         if (old != null
                 && before != null
                 && isSameFolder
-                && old.mappings() == manifest.mappings()
+                && Objects.equals(old.mappings(), manifest.mappings())
                 && old.longKeys().equals(manifest.longKeys())
                 && old.exportedPatterns().equals(manifest.exportedPatterns())) {
             if (Objects.equals(old.commit(), manifest.commit())) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param commit the id of the commit that was exported; null in a folder that was written by hand
  * @param exportedPatterns the patterns of that export. The folder never had the nodes of a pattern that was added later
  * @param longKeys the keys, as paths have them, that are too long for the name of a file
- * @param mappings the number of migrations that had given values another spelling before that export
+ * @param mappings the hash of the steps that had given values another spelling before that export; null if there were none
  */
 public record Manifest(
         String name,
@@ -36,14 +36,14 @@ public record Manifest(
         @Nullable String commit,
         List<String> exportedPatterns,
         List<String> longKeys,
-        int mappings) {
+        @Nullable String mappings) {
 
     /** The name of the file. */
     public static final String FILE = "revtree.yaml";
 
     private static final List<String> KEYS =
             List.of("name", "patterns", "commit", "exported_patterns", "long_keys", "mappings");
-    private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     static final String HEADER =
             "# The nodes that match these patterns have files in this folder. See: revtree plan --help\n";
 
@@ -84,7 +84,7 @@ public record Manifest(
         }
         String commit = text(members.get("commit"));
         if (!isAbsent(members.get("commit"))
-                && (commit == null || !COMMIT.matcher(commit).matches())) {
+                && (commit == null || !HASH.matcher(commit).matches())) {
             refuse.accept("commit", "the commit is not a whole id of 64 digits; restore the line, or remove it");
         }
         List<String> exported = members.has("exported_patterns") ? texts(members.get("exported_patterns")) : patterns;
@@ -95,9 +95,9 @@ public record Manifest(
         if (longKeys == null) {
             refuse.accept("long_keys", "long_keys is not a list of keys; restore it");
         }
-        String mappings = Objects.requireNonNullElse(text(members.get("mappings")), "0");
-        if (!mappings.matches("[0-9]{1,9}")) {
-            refuse.accept("mappings", "mappings is not a number; restore it");
+        String mappings = text(members.get("mappings"));
+        if (mappings != null && !HASH.matcher(mappings).matches()) {
+            refuse.accept("mappings", "mappings is not a hash of 64 digits; restore it");
         }
         return wrong.isEmpty()
                 ? new Manifest(
@@ -106,7 +106,7 @@ public record Manifest(
                         commit,
                         Objects.requireNonNull(exported),
                         Objects.requireNonNull(longKeys),
-                        Integer.parseInt(mappings))
+                        mappings)
                 : null;
     }
 
@@ -143,7 +143,7 @@ public record Manifest(
 
     /** Returns whether the files were exported across a mapping of values, so that an unedited one would take that back. */
     boolean isOutdatedFor(Schema schema) {
-        return commit != null && mappings != Bridge.mappingCount(schema);
+        return commit != null && !Objects.equals(mappings, Bridge.mappingsHash(schema));
     }
 
     /** Returns the text of the file. */
@@ -155,7 +155,7 @@ public record Manifest(
             members.addProperty("commit", commit);
             members.add("exported_patterns", list(exportedPatterns));
         }
-        if (mappings > 0) {
+        if (mappings != null) {
             members.addProperty("mappings", mappings);
         }
         if (!longKeys.isEmpty()) {

@@ -13,6 +13,7 @@ import io.revtree.Schema;
 import io.revtree.SealedText;
 import io.revtree.ShiftedElementException;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTrace;
 import io.revtree.service.TypedPath;
@@ -232,7 +233,7 @@ final class FieldUndoing implements UndoEdits {
             }
         } catch (RuleViolationException e) {
             // Another value does not fit its type since a migration. That only leaves a position in doubt.
-            if (head.canonicalPath(path).segments().stream().anyMatch(segment -> segment.matches("[0-9]+"))) {
+            if (PathDeclaration.hasPosition(schema, head.canonicalPath(path))) {
                 throw e;
             }
         }
