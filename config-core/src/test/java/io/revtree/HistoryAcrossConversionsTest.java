@@ -136,6 +136,28 @@ class HistoryAcrossConversionsTest extends MigratedTrees {
     }
 
     @Test
+    void aDecisionIsRefusedForAnUnfitValueBelowItsNodeButNotForOneBesideIt() {
+        root.setField("/devs/c", "legacy", "junk");
+        root.setField("/devs/a/hops/0", "metric", -1);
+        ConfigBranch work = root.branch("work", "main");
+        for (String device : List.of("/devs/a", "/devs/b", "/devs/c")) {
+            work.setField(device, "note", "work");
+            root.remove(device);
+        }
+        root.migrate(
+                Migration.to(schema("-metric", "Route: uint32 metric = 2", "-legacy", "Dev: enum.t.Mode legacy = 3"))
+                        .map("legacy", "x", "MODE_X"));
+
+        assertThatThrownBy(() -> mergeTakingOnly("/devs/a")).hasMessageContaining("/devs/a/hops/0 metric");
+        mergeTakingOnly("/devs/b");
+        assertThat(text(root.head(), "/devs/b")).contains("note:work");
+    }
+
+    private void mergeTakingOnly(String path) {
+        root.merge("work", conflict -> conflict.path().equals(path) ? MergeChoice.THEIRS : MergeChoice.OURS);
+    }
+
+    @Test
     void aMessageOfAnOldCommitIsNotWrittenBackUnconverted() {
         Schema next = schema("-metric", "Route: sint32 metric = 2");
         root.migrate(Migration.to(next));

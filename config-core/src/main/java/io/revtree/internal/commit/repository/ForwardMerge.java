@@ -35,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -84,11 +86,12 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                 edits.putIfAbsent(List.of(loss.place(), loss.value().path()), loss);
             }
         });
-        List<Rewritten> leftOut = new ArrayList<>(0);
+        SortedMap<ConfigPath, List<Rewritten>> leftOut = new TreeMap<>();
         Consumer<Effect> noteUnfit = effect -> {
             if (effect instanceof Rewritten each && each.value().problem() != null) {
                 memory.add(CONFLICT_BYTES);
-                leftOut.add(each);
+                leftOut.computeIfAbsent(ConfigPath.parse(each.place().toString()), place -> new ArrayList<>())
+                        .add(each);
             }
         };
         Schemas schemas = repository.schemas();
@@ -134,16 +137,18 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
     }
 
     /** Refuses to take the older side of a conflict if that has a value which does not fit, even one that the base has too. */
-    private static void refuseLeftOut(Conflict conflict, List<Rewritten> leftOut) {
+    private static void refuseLeftOut(Conflict conflict, SortedMap<ConfigPath, List<Rewritten>> leftOut) {
         ConfigPath path = ConfigPath.parse(conflict.path());
         UnfitValues unfit = new UnfitValues();
-        for (Rewritten each : leftOut) {
-            ConfigPath place = ConfigPath.parse(each.place().toString());
-            if (place.equals(path)
-                    ? each.value().isNear(conflict.field())
-                    : place.startsWith(path) && conflict.field().isEmpty()) {
-                unfit.accept(each);
+        // The nodes below a path follow it in this order.
+        for (var node : leftOut.tailMap(path).entrySet()) {
+            boolean isOwn = node.getKey().equals(path);
+            if (!isOwn && !(conflict.field().isEmpty() && node.getKey().startsWith(path))) {
+                break;
             }
+            node.getValue().stream()
+                    .filter(each -> !isOwn || each.value().isNear(conflict.field()))
+                    .forEach(unfit);
         }
         unfit.refuseAny(UnfitValues.OF_HISTORY);
     }
