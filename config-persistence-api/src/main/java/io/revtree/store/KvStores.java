@@ -2,7 +2,9 @@ package io.revtree.store;
 
 import java.security.CodeSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
@@ -117,9 +119,9 @@ public final class KvStores {
         Map<String, KvStoreProvider> providers = new LinkedHashMap<>();
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         ClassLoader own = KvStores.class.getClassLoader();
-        for (ServiceLoader<KvStoreProvider> loader : List.of(
-                ServiceLoader.load(KvStoreProvider.class, context), ServiceLoader.load(KvStoreProvider.class, own))) {
-            var entries = loader.stream().iterator();
+        for (ClassLoader loader : new LinkedHashSet<>(Arrays.asList(context, own))) {
+            var entries =
+                    ServiceLoader.load(KvStoreProvider.class, loader).stream().iterator();
             while (broken.size() < BROKEN_MAX) {
                 try {
                     if (!entries.hasNext()) {

@@ -71,11 +71,8 @@ public final class CanonicalProtoFile {
                 && (extendee.endsWith("Options") || extendee.equals(DESCRIPTOR_TYPES + "FeatureSet"));
     }
 
-    /** Returns whether a file other than {@code descriptor.proto} uses its types in messages or services. */
+    /** Returns whether a file uses the types of {@code descriptor.proto} in messages or services. */
     static boolean usesDescriptorTypes(FileDescriptorProto file) {
-        if (file.getName().equals(DESCRIPTOR_PROTO)) {
-            return false;
-        }
         Set<String> used = new HashSet<>();
         Consumer<FieldDescriptorProto> note = field -> {
             used.add(field.getTypeName());

@@ -52,10 +52,13 @@ public final class SchemaFiles {
 
     /** Replaces files by their canonical forms, and removes {@code descriptor.proto} if no file needs it. */
     static void makeCanonical(Map<String, FileDescriptorProto> files, boolean needsDescriptorProto) {
+        // It is larger than most schemas, so it is converted only if it stays.
+        FileDescriptorProto descriptorProto = files.remove(CanonicalProtoFile.DESCRIPTOR_PROTO);
         files.replaceAll((name, file) -> CanonicalProtoFile.of(file));
         if (!needsDescriptorProto && files.values().stream().noneMatch(CanonicalProtoFile::usesDescriptorTypes)) {
-            files.remove(CanonicalProtoFile.DESCRIPTOR_PROTO);
             files.replaceAll((name, file) -> CanonicalProtoFile.withoutDescriptorImport(file));
+        } else if (descriptorProto != null) {
+            files.put(CanonicalProtoFile.DESCRIPTOR_PROTO, CanonicalProtoFile.of(descriptorProto));
         }
     }
 

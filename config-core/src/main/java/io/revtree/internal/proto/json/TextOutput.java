@@ -113,8 +113,13 @@ final class TextOutput implements JsonSink {
     }
 
     private void quote(String string) {
-        text.append('"');
-        for (int i = 0; i < string.length(); i++) {
+        // Most texts need no escape, and are copied in one piece.
+        int plain = 0;
+        while (plain < string.length() && isPlain(string.charAt(plain))) {
+            plain++;
+        }
+        text.append('"').append(string.substring(0, plain));
+        for (int i = plain; i < string.length(); i++) {
             char c = string.charAt(i);
             switch (c) {
                 case '"', '\\' -> text.append('\\').append(c);
@@ -136,6 +141,10 @@ final class TextOutput implements JsonSink {
             }
         }
         text.append('"');
+    }
+
+    private static boolean isPlain(char c) {
+        return c >= ' ' && c < '\u2028' && c != '"' && c != '\\';
     }
 
     /** Returns whether a character needs an escape: a control character, a line end of JavaScript, or an unpaired surrogate. */

@@ -31,7 +31,8 @@ final class ModuleExports {
         Module protobuf = Message.class.getModule();
         String generated =
                 file.getOptions().hasJavaPackage() ? file.getOptions().getJavaPackage() : file.getPackage();
-        if (program.getPackages().contains(generated) && !program.isExported(generated, protobuf)) {
+        // On the class path, everything is exported, and listing the packages takes long.
+        if (!program.isExported(generated, protobuf) && program.getPackages().contains(generated)) {
             problems.add("protobuf cannot use the classes generated from %s; add to module-info.java: exports %s to %s;"
                     .formatted(file.getName(), generated, protobuf.getName()));
         }
