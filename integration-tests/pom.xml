@@ -249,6 +249,8 @@
             <!-- The reason of a skipped test has the messages about a missing engine or image. -->
             <org.slf4j.simpleLogger.log.org.testcontainers>off</org.slf4j.simpleLogger.log.org.testcontainers>
             <org.slf4j.simpleLogger.log.tc>off</org.slf4j.simpleLogger.log.tc>
+            <!-- Each TLS handshake decrypts a private key, by default with 10,000 rounds of a hash. -->
+            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
             <revtree.it.jvms>${forks.own}</revtree.it.jvms>
             <!-- The zero keeps Maven from resolving the number, which only Failsafe knows. -->
             <revtree.it.jvm>0${surefire.forkNumber}</revtree.it.jvm>

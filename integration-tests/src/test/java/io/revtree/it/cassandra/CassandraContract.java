@@ -1,7 +1,6 @@
 package io.revtree.it.cassandra;
 
 import io.revtree.it.UrlOptions;
-import io.revtree.it.stand.Servers;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import io.revtree.store.KvStore;
@@ -19,6 +18,7 @@ abstract class CassandraContract extends KvStoreContract {
     private final String tree = "contract-" + UUID.randomUUID();
     private final Topology topology;
     private String clockSkew = "";
+    private boolean scans;
 
     CassandraContract(Topology topology) {
         this.topology = topology;
@@ -28,6 +28,16 @@ abstract class CassandraContract extends KvStoreContract {
     @BeforeEach
     void chooseClockSkew(TestInfo test) {
         clockSkew = test.getDisplayName().contains("slow clock") ? "6s" : "1s";
+    }
+
+    /** A scan reads the blobs of all trees in its keyspace, so the tests of scans keep away from the large trees of the others. */
+    @BeforeEach
+    void chooseKeyspace(TestInfo test) {
+        scans = test.getTestMethod()
+                .orElseThrow()
+                .getDeclaringClass()
+                .getSimpleName()
+                .contains("Scan");
     }
 
     @Override
@@ -46,7 +56,8 @@ abstract class CassandraContract extends KvStoreContract {
     }
 
     private String url() {
-        Servers servers = Stand.shared(topology);
-        return UrlOptions.with(servers.url(tree), "clockSkew=" + clockSkew + "&pollInterval=100ms");
+        String shared = Stand.shared(topology).url(tree);
+        String url = scans ? Urls.withKeyspace(shared, Urls.keyspace(shared) + "_scans") : shared;
+        return UrlOptions.with(url, "clockSkew=" + clockSkew + "&pollInterval=100ms");
     }
 }

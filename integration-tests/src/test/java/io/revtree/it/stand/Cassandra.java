@@ -86,6 +86,8 @@ final class Cassandra {
                 "-Dcassandra.superuser_setup_delay_ms=0",
                 "-Dcassandra.auth_bcrypt_gensalt_log2_rounds=4",
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
+                // An idle node would wake up 500 times a second, for the clock of its timeouts.
+                "-Dcassandra.approximate_time_precision_ms=50",
                 "-Dcassandra.ring_delay_ms=2000",
                 "-Dcassandra.consistent.rangemovement=false",
                 "-Dcassandra.system_auth.default_rf=" + count,

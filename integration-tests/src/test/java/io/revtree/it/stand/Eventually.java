@@ -11,7 +11,7 @@ public final class Eventually {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final long PAUSE_NANOS_MIN = 5_000_000;
-    private static final long PAUSE_NANOS_MAX = 100_000_000;
+    private static final long PAUSE_NANOS_MAX = 250_000_000;
 
     private Eventually() {}
 
@@ -37,9 +37,13 @@ public final class Eventually {
             } catch (Exception | AssertionError e) {
                 last = e;
             }
-            // The pause grows, because frequent checks take the processors from a server that is starting.
-            LockSupport.parkNanos(Math.min(PAUSE_NANOS_MIN + (System.nanoTime() - began) / 20, PAUSE_NANOS_MAX));
+            LockSupport.parkNanos(pauseNanos(began));
         }
         throw new AssertionError("waited " + patience + " until " + what, last);
+    }
+
+    /** Returns the pause between checks. It grows, because frequent ones take the processors from a server that is starting. */
+    static long pauseNanos(long beganNanos) {
+        return Math.min(PAUSE_NANOS_MIN + (System.nanoTime() - beganNanos) / 20, PAUSE_NANOS_MAX);
     }
 }

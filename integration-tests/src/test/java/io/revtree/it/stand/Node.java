@@ -1,13 +1,11 @@
 package io.revtree.it.stand;
 
 import java.io.IOException;
-import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Server that the tests started. One thread at a time, except for {@link #close}. */
 abstract class Node implements Server {
-
-    private static final Duration BETWEEN_PROBES = Duration.ofMillis(20);
 
     final Launch launch;
 
@@ -48,7 +46,8 @@ abstract class Node implements Server {
     }
 
     final void await(String otherwise, Probe probe) {
-        long deadline = System.nanoTime() + launch.patience().toNanos();
+        long began = System.nanoTime();
+        long deadline = began + launch.patience().toNanos();
         @Nullable IOException last = null;
         while (System.nanoTime() < deadline && isAlive()) {
             try {
@@ -60,7 +59,7 @@ abstract class Node implements Server {
             }
             try {
                 // Servers do not announce that they are up, so this polls.
-                Thread.sleep(BETWEEN_PROBES.toMillis());
+                TimeUnit.NANOSECONDS.sleep(Eventually.pauseNanos(began));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("interrupted while waiting for " + this, e);
