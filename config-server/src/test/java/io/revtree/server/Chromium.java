@@ -49,7 +49,8 @@ final class Chromium {
                 Boolean.getBoolean("revtree.it.page") || "all".equals(System.getProperty("revtree.it.require")),
                 "tests in a browser run on request: -Drevtree.it.page");
         File driver = program("chromedriver");
-        File chromium = program("chromium");
+        // The shell is the same engine without the browser's own interface, and saves a fifth of the time.
+        File chromium = program("chromium-headless-shell", "chromium");
         if (driver == null || chromium == null) {
             String missing = "chromium and chromedriver are not both installed";
             assertThat(System.getProperty("revtree.it.require", "")).as(missing).isNotEqualTo("all");
@@ -59,6 +60,8 @@ final class Chromium {
                 .setBinary(chromium)
                 .addArguments(
                         "--headless",
+                        // The browser ends with this pipe. The driver would kill only Debian's script around it.
+                        "--remote-debugging-pipe",
                         "--disable-gpu",
                         "--disable-quic",
                         "--no-first-run",
@@ -84,9 +87,11 @@ final class Chromium {
         return started;
     }
 
-    private static @Nullable File program(String name) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .map(folder -> new File(folder, name))
+    /** Returns the first of some programs that is installed. */
+    private static @Nullable File program(String... names) {
+        String[] folders = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1);
+        return Stream.of(names)
+                .flatMap(name -> Stream.of(folders).map(folder -> new File(folder, name)))
                 .filter(File::canExecute)
                 .findFirst()
                 .orElse(null);
