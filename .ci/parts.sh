@@ -1,16 +1,17 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
-ci_parts=(lint tests)
+ci_parts=(lint tests integration)
 full_parts=(modules servers cassandra faults trees publishing keycloak jdk25 fuzz release)
-container_parts=(tests modules servers cassandra faults trees publishing)
+container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
 verify() {
     local status=0
+    ln -sf "$PWD/target/verify.log" "$logs/$part.maven.log" # while it runs
     REVTREE_SKIPS=.ci/skips ./verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
         "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
-    cp target/verify.log "$logs/$part.maven.log"
+    cp --remove-destination target/verify.log "$logs/$part.maven.log"
     cp target/tests.txt "$logs/$part.tests.txt"
     return "$status"
 }
@@ -70,12 +71,25 @@ jdk25() {
     return 1
 }
 
+# lint_java COMMAND...: runs Maven with Error Prone on the class path of its JVM. Otherwise each of fifty compilations loads and warms up
+# a copy of its own, which takes almost twice as long. Of all ways to pass an option, only _JAVA_OPTIONS overrides Maven's -classpath.
+lint_java() {
+    local versions home
+    mapfile -t versions < <(sed -nE 's:.*<(version\.(errorprone|nullaway|plugin\.dependency))>(.*)</.*:-D\1=\3:p' pom.xml)
+    quietly linters mvn -B -ntp -V -f .ci/linters.xml dependency:build-classpath -Dmdep.outputFile="$work/linters" "${versions[@]}" || return
+    home=$(sed -n 's/^Maven home: //p' "$logs/linters.maven.log")
+    _JAVA_OPTIONS="'-Djava.class.path=$(printf %s: "$home"/boot/*.jar)$(<"$work/linters")'" \
+        MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=50 -XX:+UseTransparentHugePages" \
+        quietly lint "$@"
+}
+
+# Lint covers all files: a new @Nullable makes unchanged callers wrong. Its priority is low, since it has no timeouts.
 # The example service has a parent of its own, without these checks.
 part_lint() {
     local status=0 maven=(mvn -B -ntp --fail-at-end -Pchecks -Denforcer.skip -pl '!:inventory-service')
     clone_checkout "$work/lint"
     cd "$work/lint" || return
-    chrt --idle -p 0 "$BASHPID"
+    renice -n 5 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
     shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
@@ -85,14 +99,19 @@ part_lint() {
         echo "The workflows are not checked: actionlint is not installed."
     fi
     quietly format "${maven[@]}" spotless:check || status=1
-    quietly lint "${maven[@]}" -T1C test-compile || status=1
+    lint_java "${maven[@]}" -T1C test-compile || status=1
     return "$status"
 }
 
-# The libraries are published for ConsumersIT.
 part_tests() {
+    verify -Pci -pl '!:integration-tests,!:archives'
+}
+
+# The libraries are published for ConsumersIT. The build goes on in that clone, since the part above uses the checkout meanwhile.
+part_integration() {
     publish -pl '!:config-cli,!:archives' -Dmaven.javadoc.skip -Dcyclonedx.skip
-    verify -Pci -Drevtree.it.repository="$work/repository"
+    cd "$work/other/revtree" || return
+    verify -Pci -pl integration-tests -am -Dmodules.tests.skip -Drevtree.it.repository="$work/repository"
 }
 
 part_modules() {
