@@ -230,4 +230,18 @@ class ConversionsTest {
 
         assertThat(done("get", device)).contains("y", "9000");
     }
+
+    @Test
+    void anUndoAtAPositionIsRefusedIfAnotherValueDoesNotFit() {
+        String proto = PROTO.replace("Network {", "Network { repeated Slot slots = 7 [(revtree.child_node) = {}];")
+                + "message Slot { string card = 1; string size = 2; }";
+        done("schema", "--schema", revtree.file("net.proto", proto).toString());
+        done("add", "/slots", "card=x", "size=wide");
+        done("set", "/slots/0", "card=y");
+        done("set", "/slots/0", "size=2");
+        Path converted = revtree.file("net.proto", proto.replace("string size", "int32 size"));
+        done("migrate", "--schema", converted.toString());
+
+        assertThat(refusal("undo", "/slots/0", "card")).contains("'wide'");
+    }
 }
