@@ -72,7 +72,7 @@ jdk25() {
 }
 
 # lint_java COMMAND...: runs Maven with Error Prone on the class path of its JVM. Otherwise each of fifty compilations loads and warms up
-# a copy of its own, which takes almost twice as long. Of all ways to pass an option, only _JAVA_OPTIONS overrides Maven's -classpath.
+# a copy of its own, which takes half as long again. Of all ways to pass an option, only _JAVA_OPTIONS overrides Maven's -classpath.
 lint_java() {
     local versions home
     mapfile -t versions < <(sed -nE 's:.*<(version\.(errorprone|nullaway|plugin\.dependency))>(.*)</.*:-D\1=\3:p' pom.xml)
