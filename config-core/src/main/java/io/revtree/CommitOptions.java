@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.CommitInfo.Leniency;
 import io.revtree.internal.check.secrets.CommitKeys;
@@ -38,6 +39,7 @@ public final class CommitOptions {
         private Leniency leniency = Leniency.NONE;
         private @Nullable Deadline deadline;
         private @Nullable Guard guard;
+        private @Nullable Consumer<Candidate> previewed;
 
         /** The keyring is used for the nodes that are in all of these sets. */
         private List<NodeSet> keyLimits = List.of();
@@ -56,6 +58,7 @@ public final class CommitOptions {
         copy.leniency = values.leniency;
         copy.deadline = values.deadline;
         copy.guard = values.guard;
+        copy.previewed = values.previewed;
         copy.keyLimits = values.keyLimits;
         change.accept(copy);
         return new CommitOptions(copy);
@@ -209,6 +212,15 @@ public final class CommitOptions {
         }
     }
 
+    CommitOptions onPreview(Consumer<Candidate> observer) {
+        return with(copy -> copy.previewed = observer);
+    }
+
+    @Nullable
+    Consumer<Candidate> previewed() {
+        return values.previewed;
+    }
+
     /** Returns the guard for a new commit; null for none. */
     @Nullable
     Guard newGuard() {
@@ -256,7 +268,8 @@ public final class CommitOptions {
                 values.leniency,
                 Sealing.with(keys(root)),
                 values.deadline,
-                values.guard);
+                values.guard,
+                values.previewed);
     }
 
     boolean isStrict() {
@@ -284,6 +297,7 @@ public final class CommitOptions {
             copy.keyLimits = keyLimitsAnd(other.keyLimits);
             copy.deadline = values.deadline == null ? other.deadline : values.deadline;
             copy.guard = other.guard == null ? values.guard : other.guard;
+            copy.previewed = values.previewed == null ? other.previewed : values.previewed;
         });
     }
 

@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.SeenChanges;
 import io.revtree.internal.check.hooks.Worktree;
@@ -80,6 +81,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     private @Nullable ChangeId expectedChange;
 
     private @Nullable Deadline deadline;
+    private @Nullable Consumer<Candidate> previewed;
 
     /** The rights of the author; null for all. */
     private @Nullable Guard guard;
@@ -151,6 +153,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         this.message = options.message();
         this.expectedChange = options.expected();
         this.deadline = options.deadline();
+        this.previewed = options.previewed();
 
         this.leniency = options.leniency();
         this.guard = options.newGuard();
@@ -573,7 +576,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 leniency,
                 sealing,
                 deadline,
-                guard);
+                guard,
+                previewed);
     }
 
     /** Makes this a transaction that cannot be committed. */

@@ -2,9 +2,14 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.Ledgers;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
 final class CoreBridge implements Bridge {
@@ -32,6 +37,19 @@ final class CoreBridge implements Bridge {
     @Override
     public Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type) {
         return root.parts().ledgers().register(name, pattern, branch, type);
+    }
+
+    @Override
+    public CommitOptions countingReach(ConfigRoot root, Consumer<ReachCounter> previewed) {
+        Ledgers ledgers = root.parts().ledgers();
+        return CommitOptions.standard()
+                .onPreview(commit -> previewed.accept(
+                        (readable, moves) -> ledgers.within(readable.set()).reach(commit, moves)));
+    }
+
+    @Override
+    public Map<CommitId, OwnTargets> ownTargets(ConfigRoot root, Region readable, String name, List<CommitId> commits) {
+        return root.parts().ledgers().within(readable.set()).ownTargets(name, commits);
     }
 
     @Override

@@ -120,7 +120,8 @@ class PackageOrderTest {
 
     private static String layer(JavaClass type) {
         if (type.getPackageName().equals("io.revtree.internal.bridge")) {
-            return "front door";
+            boolean isAnswer = type.getName().matches(".*\\.(Reach|OwnTargets)\\b.*");
+            return isAnswer ? "io.revtree.internal.workflow.ledger" : "front door";
         }
         if (type.getName().startsWith("io.revtree.proposal.ProposalRecords")) {
             return "io.revtree.internal.workflow.proposal"; // its name is released

@@ -2,11 +2,17 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.PreparedCommit;
+import io.revtree.Region;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Site;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.OwnTargets;
+import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.TargetStatus;
@@ -22,6 +28,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 
 /** Base of tests with a tree of switches at one site, and the reconciler "push" for them. */
@@ -130,6 +137,27 @@ abstract class Campuses {
 
     static TargetStatus status(ConfigRoot root, String name) {
         return Objects.requireNonNull(root.reconcilers().target("push", path(name)), name + " is not a target");
+    }
+
+    /** Returns the reach of a change for a caller who reads a region. */
+    static List<Reach> reach(ConfigRoot root, Region readable, Function<ConfigBranch, PreparedCommit> change) {
+        List<Bridge.ReachCounter> counters = new ArrayList<>();
+        var preview = change.apply(root.with(Bridge.CORE.countingReach(root, counters::add)))
+                .preview();
+        return counters.get(0).count(readable, preview.moves());
+    }
+
+    /** Commits a change, and checks the number of its targets before and afterwards. */
+    static void commitReaching(int targets, ConfigRoot root, Function<ConfigBranch, PreparedCommit> change) {
+        assertThat(reach(root, Region.ALL, change)).containsExactly(new Reach("push", targets, 0, 0, 0, false, false));
+        var unused = change.apply(root).submit();
+        assertThat(own(root, Region.ALL, "main").targets()).isEqualTo(targets);
+    }
+
+    static OwnTargets own(ConfigRoot root, Region readable, String revision) {
+        var id = root.at(revision).commit().id();
+        return Objects.requireNonNull(
+                Bridge.CORE.ownTargets(root, readable, "push", List.of(id)).get(id));
     }
 
     static TargetStatus awaitState(ConfigRoot root, String name, TargetStatus.State state) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
+import io.revtree.Region;
 import io.revtree.campus.Profile;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus.State;
@@ -103,6 +104,7 @@ class CoveredCommitTest extends Campuses {
     }
 
     private void assertWaits(String commit) {
+        assertThat(own(root, Region.ALL, commit).waiting()).isPositive();
         root.confirmations().settle();
         assertThat(root.confirmations().status(commit).state()).isEqualTo(State.WAITING);
         assertThat(root.reconcilers().arrivals("push", List.of(commit)).get(0).waiting())

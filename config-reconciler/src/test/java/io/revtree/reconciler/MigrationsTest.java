@@ -53,7 +53,7 @@ class MigrationsTest extends Campuses {
         start(program);
         arrived(program);
 
-        shell().migrate(dropping("Profile", "mtu"));
+        commitReaching(0, shell(), branch -> branch.prepareMigration(dropping("Profile", "mtu"), count -> {}));
 
         assertThat(arrived(program)).isEmpty();
         setVlan(program, "s0", 7);
@@ -78,7 +78,7 @@ class MigrationsTest extends Campuses {
                 .isInstanceOf(ReconcilerException.class)
                 .hasMessageContaining("revtree pause push");
         shell.reconcilers().pause("push", "anna");
-        shell.migrate(migration);
+        commitReaching(1, shell, branch -> branch.prepareMigration(migration, count -> {}));
 
         assertThat(status(shell).due()).isEqualTo(1);
         assertThat(calls()).isEmpty();
@@ -101,6 +101,9 @@ class MigrationsTest extends Campuses {
         assertThatThrownBy(() -> shell.migrate(dropping("Campus", "profiles")))
                 .hasMessageContaining("revtree pause push");
         assertThat(calls()).isEmpty();
+
+        shell.reconcilers().pause("push", "anna");
+        commitReaching(1, shell, branch -> branch.prepareMigration(dropping("Campus", "profiles"), count -> {}));
     }
 
     @Test
@@ -126,7 +129,7 @@ class MigrationsTest extends Campuses {
                 retyped("Switch", "vlan", FieldDescriptorProto.Type.TYPE_STRING))) {
             assertThatThrownBy(() -> shell.migrate(Migration.to(next))).hasMessageContaining("revtree pause push");
             shell.reconcilers().pause("push", "anna");
-            shell.migrate(Migration.to(next));
+            commitReaching(0, shell, branch -> branch.prepareMigration(Migration.to(next), count -> {}));
             assertThat(status(shell).due()).isZero();
             shell.reconcilers().resume("push");
             arrived(shell);

@@ -73,7 +73,7 @@ class SecretsTest extends Campuses {
 
     private void upgrade() {
         try (ConfigRoot root = ConfigRoot.builder(store, marked()).keyring(keys).load()) {
-            root.upgradeSchema("seal");
+            commitReaching(0, root, branch -> branch.prepareUpgradeSchema("seal"));
         }
     }
 

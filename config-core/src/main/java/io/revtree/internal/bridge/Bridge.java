@@ -2,6 +2,8 @@ package io.revtree.internal.bridge;
 
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
@@ -10,6 +12,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
 import io.revtree.PreparedCommit;
+import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
 import io.revtree.internal.commit.repository.PatternBinding;
@@ -29,7 +32,9 @@ import io.revtree.internal.workflow.ledger.Ledger;
 import java.lang.reflect.Constructor;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of the public classes that only Revtree's own modules may call. Here they add no public name, which would be for ever. */
@@ -117,6 +122,19 @@ public interface Bridge {
 
     /** Registers a reconciler, and returns its records. */
     Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type);
+
+    /** The count of the targets that a previewed commit would make due. */
+    @FunctionalInterface
+    interface ReachCounter {
+        /** Returns the reach for each reconciler of the branch, given the nodes and the moves that the caller sees. */
+        List<Reach> count(Region readable, Map<String, String> moves);
+    }
+
+    /** Returns options by which each preview without conflicts passes on its counter. Only a count reads the records of reconcilers. */
+    CommitOptions countingReach(ConfigRoot root, Consumer<ReachCounter> previewed);
+
+    /** Returns the targets of a reconciler that commits have made due, as far as they are known. */
+    Map<CommitId, OwnTargets> ownTargets(ConfigRoot root, Region readable, String name, List<CommitId> commits);
 
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);

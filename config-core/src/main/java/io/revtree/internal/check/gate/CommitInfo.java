@@ -8,6 +8,7 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.status.Deadline;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param sealing the secrets that it has sealed so far
  * @param deadline when the commit is rolled back unless it is confirmed; null for never
  * @param guard the rights of the author; null for all
+ * @param previewed is given the commit by each preview that has no conflicts; null for nobody
  */
 public record CommitInfo(
         TransactionId transaction,
@@ -30,7 +32,8 @@ public record CommitInfo(
         Leniency leniency,
         Sealing sealing,
         @Nullable Deadline deadline,
-        @Nullable Guard guard) {
+        @Nullable Guard guard,
+        @Nullable Consumer<Candidate> previewed) {
 
     /** The violations that a commit may have, from the fewest to the most. */
     public enum Leniency {
@@ -58,17 +61,17 @@ public record CommitInfo(
 
     /** Describes a commit that may make any change. */
     public CommitInfo(TransactionId transaction, String author, String message) {
-        this(transaction, author, message, null, Leniency.NONE, new Sealing(null), null, null);
+        this(transaction, author, message, null, Leniency.NONE, new Sealing(null), null, null, null);
     }
 
     /** Returns the same description with another transaction. */
     public CommitInfo in(TransactionId other) {
-        return new CommitInfo(other, author, message, expected, leniency, sealing, deadline, guard);
+        return new CommitInfo(other, author, message, expected, leniency, sealing, deadline, guard, previewed);
     }
 
     /** Returns the same description with another message. */
     public CommitInfo saying(String other) {
-        return new CommitInfo(transaction, author, other, expected, leniency, sealing, deadline, guard);
+        return new CommitInfo(transaction, author, other, expected, leniency, sealing, deadline, guard, previewed);
     }
 
     /**

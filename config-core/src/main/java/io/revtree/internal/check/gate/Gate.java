@@ -11,6 +11,7 @@ import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -77,6 +78,7 @@ public final class Gate {
      */
     public ConfigPreview preview(Candidate commit) {
         Findings findings = findings(commit);
+        Optional.ofNullable(commit.info().previewed()).ifPresent(observer -> observer.accept(commit));
         Tree before = commit.compared().get();
         List<ConfigChange> changes = secrets.changesWithoutPlain(commit.schemaAfter(), before, commit.after());
         SchemaPair schemas = checks.rules().schemasOf(commit);

@@ -143,6 +143,11 @@ public record CommitObject(
 
     /** Returns whether this commit changed only the schema, and the sealing of secrets with it. */
     public boolean isSchemaUpgrade() {
+        return isSchemaUpgrade(transaction);
+    }
+
+    /** Returns the same for the commit that a transaction makes. */
+    public static boolean isSchemaUpgrade(TransactionId transaction) {
         return transaction.high() == UPGRADE_MARK;
     }
 

@@ -57,6 +57,7 @@ final class RollbackAttempt implements CommitAttempt {
                 CommitInfo.Leniency.NONE,
                 new Sealing(repository.settings().keyring()),
                 null,
+                null,
                 null);
         info.sealing().admitRetiredKeys();
         Draft landed = HookedAttempt.commit(branch, info, this, null);

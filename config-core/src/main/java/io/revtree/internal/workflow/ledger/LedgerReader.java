@@ -8,6 +8,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
+import java.lang.ref.SoftReference;
 import java.time.Instant;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class LedgerReader {
 
     private volatile @Nullable Ledger ledger;
     private volatile @Nullable Known known;
+    private SoftReference<@Nullable OwnTargetIndex> ownTargets = new SoftReference<>(null);
 
     /** Prepares to read, without asking the store. */
     LedgerReader(Repository repository, String name, Ledgers ledgers) {
@@ -45,6 +47,15 @@ final class LedgerReader {
 
     LeaseRef lease() {
         return lease;
+    }
+
+    synchronized OwnTargetIndex ownTargets() {
+        OwnTargetIndex index = ownTargets.get();
+        if (index == null || index.isFull()) {
+            index = new OwnTargetIndex(repository);
+            ownTargets = new SoftReference<>(index);
+        }
+        return index;
     }
 
     /** Returns the ledger for the pattern and the branch that are recorded now. */

@@ -5,6 +5,7 @@ import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
@@ -31,6 +32,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -245,6 +247,14 @@ final class LedgerReport {
             progress.put(commit.id(), known);
         }
         return covered(repository, commit.sequence(), rollbacks(deadlines)).limit(known, records);
+    }
+
+    Map<CommitId, OwnTargets> ownTargets(
+            Repository repository, List<CommitObject> commits, OwnTargetIndex index, DeadlineGuard deadlines) {
+        NavigableMap<Long, Long> undecided = rollbacks(deadlines);
+        LongFunction<List<String>> covered =
+                at -> covered(repository, at, undecided).waiting(records);
+        return index.of(commits, records, new Timeline(repository, head()), visible, covered);
     }
 
     private NavigableMap<Long, Long> rollbacks(DeadlineGuard deadlines) {

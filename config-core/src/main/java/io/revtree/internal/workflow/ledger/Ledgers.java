@@ -2,12 +2,16 @@ package io.revtree.internal.workflow.ledger;
 
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.InvalidNameException;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.OwnTargets;
+import io.revtree.internal.bridge.Reach;
+import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
@@ -79,7 +83,7 @@ public final class Ledgers implements Reconcilers, Workflow {
     }
 
     /** Returns the reconcilers for a caller to whom only some nodes exist as targets. */
-    public Reconcilers within(NodeSet nodes) {
+    public Ledgers within(NodeSet nodes) {
         Ledgers part = new Ledgers(repository, branches, views, readers, nodes);
         part.traceThrough(merges);
         return part;
@@ -252,6 +256,36 @@ public final class Ledgers implements Reconcilers, Workflow {
         List<CommitObject> commits = revisions.stream().map(repository::find).toList();
         return reader.ask(
                 (report, holder) -> shown(report).arrivals(repository, commits, this::isShown, branches.deadlines()));
+    }
+
+    /** Returns the targets that commits have made due, as far as they are known. */
+    public Map<CommitId, OwnTargets> ownTargets(String name, List<CommitId> ids) {
+        LedgerReader reader = reader(name);
+        List<CommitObject> commits =
+                ids.stream().map(id -> repository.find(id.toString())).toList();
+        return reader.ask((report, holder) ->
+                shown(report).ownTargets(repository, commits, reader.ownTargets(), branches.deadlines()));
+    }
+
+    /** Returns the reach of a previewed commit with some moves, for each reconciler of its branch. */
+    public List<Reach> reach(Candidate commit, Map<String, String> moves) {
+        CommitObject head = branches.open(commit.branch()).head().commit();
+        List<Reach> all = new ArrayList<>();
+        for (String name : names()) {
+            try {
+                reader(name)
+                        .side()
+                        .read(stored -> Optional.ofNullable(stored)
+                                .filter(records -> records.header().getBranch().equals(commit.branch()))
+                                .map(records -> ReachedTargets.of(repository, head, commit)
+                                        .count(name, records, visible, moves)))
+                        .ifPresent(all::add);
+            } catch (ConfigException e) { // the commit does not need the records, so its dry run must not
+                LOG.debug("The targets of the reconciler {} cannot be counted", name, e);
+                all.add(new Reach(name, 0, 0, 0, 0, false, true));
+            }
+        }
+        return all;
     }
 
     /** Returns whether the caller sees any of a commit's change. */

@@ -42,6 +42,11 @@ record VisibleTargets(@Nullable SetState root) {
         return root == null || (state != null && !state.isNone());
     }
 
+    /** Returns whether a target could be hidden. The answer must not tell whether such a target exists. */
+    boolean mayLackTargets(Records records) {
+        return !hasWhole(Read.find(records.header().getPattern()).path().toString());
+    }
+
     private @Nullable SetState at(String path) {
         try {
             return root == null ? null : root.at(ConfigPath.parse(path));
