@@ -110,11 +110,17 @@ class PageReconcilersIT {
             browser.find("tr:has([href$=olt-02]) .mark", "applied");
             browser.find(".delivery", "1 failing");
 
+            root.add("/adapters", Adapter.newBuilder().setId("unused").build());
             browser.find("nav a", "History").click();
-            browser.find(".log li:nth-child(2) .mark", "arrived");
-            browser.find(".log li:first-child .mark", "1 failing");
-            browser.find(".log .commit").click();
-            browser.find(".delivery", "2 of 3 targets have it");
+            browser.find(".log li:nth-child(3) .mark", "arrived");
+            assertThat(browser.find(".log li:first-child .marks").getText()).isEqualTo("no target");
+            assertThat(browser.find(".log li:nth-child(2) .marks", "1 failing").getText())
+                    .contains("0 of 1");
+            browser.find(".log li:nth-child(2) .commit").click();
+            browser.find(".delivery", "0 of 1 arrived");
+            assertThat(browser.find(".own-targets").getText())
+                    .contains("failing", FIRST)
+                    .doesNotContain(SECOND);
 
             browser.find(".changes a", FIRST).click();
             assertThat(browser.find(".delivery", "next try in").getText()).contains("1 attempt", "no answer from");
@@ -168,9 +174,9 @@ class PageReconcilersIT {
             browser.find(".log li:nth-child(2) .commit").click();
             assertThat(browser.find(".delivery", "taken back").getText())
                     .contains(push.name())
-                    .doesNotContain("have it");
+                    .doesNotContain("arrived");
             browser.find(".delivery a", "See the rollback commit").click();
-            browser.find(".delivery", "3 of 3 targets have it");
+            browser.find(".delivery", "1 of 1 arrived");
         }
     }
 
@@ -238,7 +244,7 @@ class PageReconcilersIT {
             logIn(browser, Role.WRITE, "/tree" + FIRST + "?rename=1");
             browser.fill("id", "olt-33");
             assertThat(browser.preview().getText())
-                    .contains("push will remove 1 target and add 1 target", FIRST + " to /devices/olt-33");
+                    .contains("push: 1 target (1 renamed)", "moved_to", FIRST + " to /devices/olt-33");
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
@@ -110,9 +109,12 @@ class SummariesTest {
         JsonObject dryRun = post("/v1/merge?rev=work&dry_run=true&summary=true&changes=0");
         assertThat(dryRun.get("summary")).isEqualTo(review("summary=true").get("summary"));
         assertThat(dryRun.getAsJsonArray("changes")).isEmpty();
-        assertThat(items(dryRun, "summary", "reconcilers"))
-                .containsExactly(JsonParser.parseString("{name: devices, removed: 0, added: 0, moved: 1}")
-                        .getAsJsonObject());
+        assertThat(items(review("changes=0"), "change", "reach")
+                        .map(each -> each.get("reconciler").getAsString() + " " + each.get("targets") + " "
+                                + each.get("moved")))
+                .containsExactly("adapters 0 0", "devices 3 1");
+        assertThat(dryRun.get("reach"))
+                .isEqualTo(review("summary=true").getAsJsonObject("change").get("reach"));
         assertThat(post("/v1/merge?rev=work&summary=true").toString()).contains("give dry_run too");
     }
 

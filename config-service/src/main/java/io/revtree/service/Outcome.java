@@ -11,6 +11,7 @@ import io.revtree.Commit;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
 import io.revtree.Violation;
+import io.revtree.internal.bridge.Reach;
 import io.revtree.service.bind.Bind;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.DeadlineStatus;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadline the state of the commit's {@link WriteOptions#deadline() deadline}; null if the commit does not wait for a confirmation
  * @param proposal the proposal that the write has opened or landed; null for other writes
  * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks undo a part of this write
+ * @param reach the targets that a dry run would make due, for each reconciler of the branch; none while there are conflicts
  */
 public record Outcome(
         @Bind(value = LOWER_CASE, name = "outcome", after = "committed")
@@ -50,11 +52,24 @@ public record Outcome(
         @Bind(NO_PROTO) @Nullable Message result,
         @Nullable DeadlineStatus deadline,
         @Nullable Proposal proposal,
-        @Bind(value = OMIT_EMPTY, after = "deadline") List<DeadlineStatus> reliesOn) {
+        @Bind(value = OMIT_EMPTY, after = "deadline") List<DeadlineStatus> reliesOn,
+        @Bind(OMIT_EMPTY) List<Reach> reach) {
 
     /** The outcome of a write that had nothing to change. */
     public static final Outcome UNCHANGED = new Outcome(
-            Kind.UNCHANGED, null, FirstChanges.NONE, List.of(), List.of(), 0, null, null, null, null, null, List.of());
+            Kind.UNCHANGED,
+            null,
+            FirstChanges.NONE,
+            List.of(),
+            List.of(),
+            0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            List.of(),
+            List.of());
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -69,7 +84,19 @@ public record Outcome(
     /** Returns the outcome of a write that has moved its branch. */
     public static Outcome committed(Commit commit, FirstChanges changes) {
         return new Outcome(
-                Kind.COMMITTED, commit, changes, List.of(), List.of(), 0, null, null, null, null, null, List.of());
+                Kind.COMMITTED,
+                commit,
+                changes,
+                List.of(),
+                List.of(),
+                0,
+                null,
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                List.of());
     }
 
     /** Returns the outcome of a dry run, with at most so many of its changes. */
@@ -86,6 +113,7 @@ public record Outcome(
                 null,
                 null,
                 null,
+                List.of(),
                 List.of());
     }
 
@@ -105,32 +133,37 @@ public record Outcome(
 
     /** Returns this outcome with another selection of its changes. */
     public Outcome showing(FirstChanges some) {
-        return with(some, undone, result, deadline, proposal, reliesOn);
+        return with(some, undone, result, deadline, proposal, reliesOn, reach);
     }
 
     /** Returns this outcome as that of an undo. */
     public Outcome undoing(Commit target) {
-        return with(changes, target, result, deadline, proposal, reliesOn);
+        return with(changes, target, result, deadline, proposal, reliesOn, reach);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
     public Outcome leaving(@Nullable Message node) {
-        return with(changes, undone, node, deadline, proposal, reliesOn);
+        return with(changes, undone, node, deadline, proposal, reliesOn, reach);
     }
 
     /** Returns this outcome with the state of its commit's deadline. */
     public Outcome waiting(@Nullable DeadlineStatus status) {
-        return with(changes, undone, result, status, proposal, reliesOn);
+        return with(changes, undone, result, status, proposal, reliesOn, reach);
     }
 
     /** Returns this outcome with the proposal that it belongs to. */
     public Outcome of(Proposal opened) {
-        return with(changes, undone, result, deadline, opened, reliesOn);
+        return with(changes, undone, result, deadline, opened, reliesOn, reach);
     }
 
     /** Returns this outcome with the waiting commits that it relies on. */
     public Outcome relyingOn(List<DeadlineStatus> waiting) {
-        return with(changes, undone, result, deadline, proposal, waiting);
+        return with(changes, undone, result, deadline, proposal, waiting, reach);
+    }
+
+    /** Returns this outcome with the targets that it would make due. */
+    public Outcome reaching(List<Reach> targets) {
+        return with(changes, undone, result, deadline, proposal, reliesOn, targets);
     }
 
     private Outcome with(
@@ -139,7 +172,8 @@ public record Outcome(
             @Nullable Message result,
             @Nullable DeadlineStatus deadline,
             @Nullable Proposal proposal,
-            List<DeadlineStatus> reliesOn) {
+            List<DeadlineStatus> reliesOn,
+            List<Reach> reach) {
         return new Outcome(
                 kind,
                 commit,
@@ -152,6 +186,7 @@ public record Outcome(
                 result,
                 deadline,
                 proposal,
-                reliesOn);
+                reliesOn,
+                reach);
     }
 }

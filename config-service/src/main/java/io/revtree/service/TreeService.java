@@ -3,6 +3,7 @@ package io.revtree.service;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigRoot;
 import io.revtree.DeletedBranch;
@@ -12,6 +13,7 @@ import io.revtree.Schema;
 import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.service.request.DiffRequest;
@@ -20,6 +22,7 @@ import io.revtree.service.request.RefKind;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -140,6 +143,17 @@ public interface TreeService {
      * @return the reconcilers; at a server, the author of a pause is the caller
      */
     Reconcilers reconcilers();
+
+    /**
+     * Returns the targets that commits have made due.
+     *
+     * @param reconciler the name of a reconciler
+     * @param commits at most 100 commits
+     * @return the targets by commit, as far as they are known; only a server counts them, so a client knows none
+     */
+    default Map<CommitId, OwnTargets> ownTargets(String reconciler, List<CommitId> commits) {
+        return Map.of();
+    }
 
     /**
      * Returns the commits that wait for a confirmation.

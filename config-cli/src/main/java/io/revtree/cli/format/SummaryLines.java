@@ -1,8 +1,8 @@
 package io.revtree.cli.format;
 
+import io.revtree.internal.bridge.Reach;
 import io.revtree.service.summary.ChangeGroup;
 import io.revtree.service.summary.ChangeSummary;
-import io.revtree.service.summary.TargetChanges;
 import io.revtree.service.text.Text;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,14 +34,19 @@ public final class SummaryLines {
                         : ", " + Text.count(move.references(), "reference follows", "references follow")));
     }
 
-    /** Returns the sentence about the calls that a change causes. */
-    public static String targets(TargetChanges targets) {
-        return Text.plain("reconciler " + targets.reconciler() + " will remove "
-                + Text.count(targets.removed() + targets.moved(), "target", "targets")
-                + " and add " + (targets.added() + targets.moved())
-                + (targets.moved() == 0
+    /** Returns the targets that a change makes due, such as {@code push: 500 targets (2 added)}. */
+    public static String reach(Reach reach) {
+        if (reach.isUnknown()) {
+            return Text.plain(reach.reconciler() + ": its targets cannot be counted");
+        }
+        String kinds = Stream.of(reach.removed() + " removed", reach.moved() + " renamed", reach.added() + " added")
+                .filter(kind -> !kind.startsWith("0"))
+                .collect(Collectors.joining(", "));
+        return Text.plain(reach.reconciler() + ": " + Text.count(reach.targets(), "target", "targets")
+                + (kinds.isEmpty() ? "" : " (" + kinds + ")")
+                + (reach.isPartial() ? ", not counting any that you may not read" : "")
+                + (reach.moved() == 0
                         ? ""
-                        : "; its driver is told of " + Text.count(targets.moved(), "move", "moves")
-                                + " by moved_to and moved_from"));
+                        : "; its driver gets a rename as a removal with moved_to, and an addition with moved_from"));
     }
 }

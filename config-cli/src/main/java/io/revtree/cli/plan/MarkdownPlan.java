@@ -2,7 +2,9 @@ package io.revtree.cli.plan;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.Output;
+import io.revtree.internal.bridge.Reach;
 import io.revtree.service.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,12 +27,17 @@ final class MarkdownPlan {
 
     private MarkdownPlan() {}
 
-    static void print(PlanReport plan, Output out) {
+    static void print(PlanReport plan, List<Reach> reach, Output out) {
         out.line("### Plan for " + span(plan.folder()) + " on " + span(plan.branch()));
         out.line("");
         out.line(plan.summary().substring(0, 1).toUpperCase(Locale.ROOT)
                 + plan.summary().substring(1));
-        List<Block> blocks = plan.sections().stream().map(Block::new).toList();
+        List<Block> blocks = new ArrayList<>();
+        if (!reach.isEmpty()) {
+            blocks.add(new Block(new PlanReport.Section(
+                    "Reach", lines -> reach.forEach(each -> lines.accept("~ " + SummaryLines.reach(each))))));
+        }
+        plan.sections().forEach(section -> blocks.add(new Block(section)));
         share(blocks);
         blocks.forEach(block -> block.print(out));
         if (plan.changeId() != null) {

@@ -4,10 +4,12 @@ import io.revtree.ChangeId;
 import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.Folder;
+import io.revtree.internal.bridge.Reach;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.folder.FolderFiles;
@@ -99,7 +101,8 @@ public final class PlanCommand extends ServiceCommand {
                 SavedPlan.write(file, tree, folder, merge.how(), take, Objects.requireNonNull(id));
             }
             ExpectOption.tell(id, terminal());
-            print(findings.report(merge.how().prunes()), out);
+            outcome.reach().forEach(each -> note(SummaryLines.reach(each)));
+            print(findings.report(merge.how().prunes()), outcome.reach(), out);
             if (!obstacles.isEmpty()) {
                 throw new CommandFault("the plan has " + obstacles
                         + (file == null ? "" : "; " + file + " was not written") + ". "
@@ -108,10 +111,10 @@ public final class PlanCommand extends ServiceCommand {
         }
     }
 
-    private void print(PlanReport report, Output out) {
+    private void print(PlanReport report, List<Reach> reach, Output out) {
         try {
             if (layout == Layout.MARKDOWN) {
-                MarkdownPlan.print(report, out);
+                MarkdownPlan.print(report, reach, out);
             } else {
                 report.print(out);
             }

@@ -20,7 +20,6 @@ import io.revtree.service.Review;
 import io.revtree.service.request.TimeText;
 import io.revtree.service.summary.ChangeGroup;
 import io.revtree.service.summary.ChangeSummary;
-import io.revtree.service.summary.TargetChanges;
 import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
 import java.util.Iterator;
@@ -84,7 +83,7 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         if (summary != null && changes.count() > 1) {
             line("nodes: " + SummaryLines.counts(summary));
         }
-        TargetChanges.of(tree.service(), review).forEach(each -> line(SummaryLines.targets(each)));
+        review.change().reach().forEach(each -> line("reconciler " + SummaryLines.reach(each)));
         if (summary == null) {
             changes.shown().forEach(printer::print);
             return;

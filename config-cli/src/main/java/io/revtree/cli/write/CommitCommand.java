@@ -16,6 +16,7 @@ import io.revtree.cli.confirm.DeadlineOptions;
 import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SchemaLines;
+import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Outcome;
@@ -218,6 +219,7 @@ public abstract class CommitCommand extends ServiceCommand {
     private void printPreview(Outcome preview, TreeConnection tree, Output out) {
         // The id comes first, since a pager or a closed pipe may end the command before its last change.
         ExpectOption.tell(preview.changeId(), terminal());
+        preview.reach().forEach(each -> note(SummaryLines.reach(each)));
         SchemaLines.print(preview.changes().schema(), out);
         preview.changes().shown().forEach(tree.changeLines(out, false)::print);
         if (!preview.conflicts().isEmpty()) {

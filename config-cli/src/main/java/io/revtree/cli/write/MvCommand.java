@@ -6,7 +6,6 @@ import io.revtree.service.request.Choices;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.summary.TargetChanges;
 import org.eclipse.jetty.server.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -40,15 +39,12 @@ public final class MvCommand extends WriteCommand {
     /** Names the reconcilers that will see the move, since a driver may wipe a device on its removal. */
     @Override
     void announce(TreeConnection tree, Write write, WriteOptions options) {
-        if (tree.service().reconcilers().list().isEmpty()) {
-            return;
+        if (options.isDryRun()) {
+            return; // it prints its reach anyway
         }
-        WriteOptions dryRun =
-                WriteOptions.dryRun(Choices.NONE, Integer.MAX_VALUE).by(options.passage());
-        TargetChanges.of(
-                        tree.service(),
-                        tree.branch(),
-                        tree.head().write(write, dryRun).changes())
-                .forEach(each -> note(SummaryLines.targets(each)));
+        WriteOptions dryRun = WriteOptions.dryRun(Choices.NONE, 0).by(options.passage());
+        tree.head().write(write, dryRun).reach().stream()
+                .filter(each -> each.moved() + each.removed() > 0 || each.isUnknown())
+                .forEach(each -> note(SummaryLines.reach(each)));
     }
 }

@@ -84,6 +84,7 @@ class MarkdownPlanTest {
                                 .map(lines -> new PlanReport.Section("Lines", lines::forEach))
                                 .toList(),
                         ChangeId.parse("0".repeat(64))),
+                List.of(),
                 out);
         out.flush();
         return bytes.toString(UTF_8);

@@ -19,7 +19,6 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.summary.Summary;
-import io.revtree.service.summary.TargetChanges;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -110,12 +109,10 @@ final class WriteCall {
         Outcome outcome = head.write(write, options.showing(Math.max(options.changesMax(), ChangeSummary.CHANGES_MAX)));
         FirstChanges changes = outcome.changes();
         ChangeSummary summary = ChangeSummary.of(call.tree(), changes);
-        List<TargetChanges> targets =
-                summary == null ? List.of() : TargetChanges.of(call.tree(), head.branch(), changes);
         return Reply.object(out -> {
             call.json().members(out, outcome.showing(changes.page(0, options.changesMax())));
             if (summary != null) {
-                call.json().member(out, "summary", Summary.of(summary, targets, 0));
+                call.json().member(out, "summary", Summary.of(summary, 0));
             }
         });
     }

@@ -78,7 +78,10 @@ record RemoteReconcilers(Connection connection) implements Reconcilers {
         List<Arrival> all = new ArrayList<>();
         for (int from = 0; from < revisions.size(); from += ListArrivals.REVISIONS_MAX) {
             List<String> part = revisions.subList(from, Math.min(revisions.size(), from + ListArrivals.REVISIONS_MAX));
-            connection.call(new ListArrivals(checked(name), part)).items().forEach(item -> all.add(item.arrival()));
+            connection
+                    .call(new ListArrivals(checked(name), part, false))
+                    .items()
+                    .forEach(item -> all.add(item.arrival()));
         }
         return all;
     }

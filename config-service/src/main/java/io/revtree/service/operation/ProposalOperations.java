@@ -19,7 +19,6 @@ import io.revtree.service.bind.Bind;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.summary.Summary;
-import io.revtree.service.summary.TargetChanges;
 import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +103,7 @@ public interface ProposalOperations {
             ChangeSummary groups = ChangeSummary.of(tree, all);
             return new SummarizedReview(
                     review.showing(group < 0 ? all.page(offset, changes) : all.showing(members(groups))),
-                    summary && groups != null ? Summary.of(groups, TargetChanges.of(tree, review), groupOffset) : null);
+                    summary && groups != null ? Summary.of(groups, groupOffset) : null);
         }
 
         /** A group is empty if it does not exist, since the change may have shrunk since the caller has read its groups. */

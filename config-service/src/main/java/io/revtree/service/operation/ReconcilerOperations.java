@@ -10,9 +10,11 @@ import static io.revtree.service.bind.Adapter.PAGE_LIMIT;
 import static io.revtree.service.bind.Adapter.REQUIRED;
 import static io.revtree.service.bind.Adapter.WITH_LEAVES;
 
+import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Mark;
 import io.revtree.service.Marks;
@@ -28,6 +30,7 @@ import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -154,10 +157,12 @@ public interface ReconcilerOperations {
      * Counts the targets that still wait for given commits.
      *
      * @param rev 1 to {@value #REVISIONS_MAX} revisions, such as {@code main}
+     * @param own whether to count the targets that each commit has made due itself
      */
     @Served(rpc = "ListArrivals", method = "GET", path = "/v1/reconcilers/{name}/arrivals", role = READ)
     record ListArrivals(
-            @Bind(REQUIRED) String name, @Bind(REQUIRED) List<String> rev) implements Operation<ArrivalList> {
+            @Bind(REQUIRED) String name, @Bind(REQUIRED) List<String> rev, boolean own)
+            implements Operation<ArrivalList> {
 
         public static final int REVISIONS_MAX = 100;
 
@@ -167,8 +172,13 @@ public interface ReconcilerOperations {
                 throw RequestException.malformed("give rev 1 to " + REVISIONS_MAX + " times, not " + rev.size());
             }
             List<Arrival> all = call.tree().reconcilers().arrivals(name, rev);
+            Map<CommitId, OwnTargets> targets = own
+                    ? call.tree()
+                            .ownTargets(name, all.stream().map(Arrival::commit).toList())
+                    : Map.of();
             return new ArrivalList(IntStream.range(0, all.size())
-                    .mapToObj(i -> new ListedArrival(rev.get(i), all.get(i)))
+                    .mapToObj(i -> new ListedArrival(
+                            rev.get(i), all.get(i), targets.get(all.get(i).commit())))
                     .toList());
         }
     }
@@ -176,9 +186,16 @@ public interface ReconcilerOperations {
     /** One arrival for each revision, in their order. */
     record ArrivalList(@Bind(field = "arrivals") List<ListedArrival> items) {}
 
-    /** The arrival of a revision. */
+    /**
+     * The arrival of a revision.
+     *
+     * @param own the targets that the commit has made due, on request; null if its change is pruned or damaged. After 200,000 targets, a
+     *     request leaves further commits to its repetitions
+     */
     record ListedArrival(
-            @Bind(NO_PROTO) String rev, @Bind(INLINE) Arrival arrival) {}
+            @Bind(NO_PROTO) String rev,
+            @Bind(INLINE) Arrival arrival,
+            @Nullable OwnTargets own) {}
 
     /**
      * Makes targets due at once.

@@ -20,6 +20,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
 import io.revtree.service.access.Permit;
+import io.revtree.service.filter.ReachProbe;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteGuard;
 import io.revtree.service.filter.WriteResults;
@@ -56,6 +57,7 @@ final class TrialMerge {
     private final ProposalView view;
     private final Entry entry;
     private final WriteResults results;
+    private final ReachProbe reach;
     private final @Nullable CommitId base;
     private final ProposedCommits commits;
 
@@ -77,6 +79,7 @@ final class TrialMerge {
         this.filter = filter;
         this.permit = view.permit();
         this.view = view;
+        this.reach = new ReachProbe(root, filter);
         this.entry = view.entry();
         CommitId head = view.head();
         Commit target = root.findBranch(entry.getInto());
@@ -102,7 +105,7 @@ final class TrialMerge {
     /** Previews the merge, and returns its obstacle. */
     private @Nullable ConfigException run(CommitId head, AtomicReference<CommitGuard.Change> seen) {
         try {
-            preview = results.of(() -> target(seen::set).previewMerge(head.toString()));
+            preview = results.of(() -> target(seen::set).with(reach.options()).previewMerge(head.toString()));
             if (!preview.conflicts().isEmpty()) {
                 return new MergeConflictException(results.conflicts(preview.conflicts()));
             }
@@ -233,7 +236,7 @@ final class TrialMerge {
                 view.proposal(status()),
                 view.head(),
                 base,
-                hasMerged ? Outcome.previewed(shown(), changesMax) : view.changes(filter, changesMax),
+                hasMerged ? reach.addTo(Outcome.previewed(shown(), changesMax)) : view.changes(filter, changesMax),
                 change.firstChange(Region.ALL, permit.readable()) != null,
                 entry.getApprovalsList().stream()
                         .map(each -> ProposalView.approval(each, approvers.whyVoid(each)))

@@ -30,6 +30,7 @@ import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
 import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.NamedPaths;
+import io.revtree.service.filter.ReachProbe;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.Passage;
@@ -121,12 +122,14 @@ final class RootHead extends SnapshotState implements TreeHead {
 
     private FolderOutcome merge(
             Folder folder, ApplyOptions how, CommitOptions rights, WriteOptions options, IntConsumer progress) {
-        ConfigBranch target = target(rights, options);
+        ReachProbe reach = new ReachProbe(root, filter);
+        ConfigBranch target = target(rights, options).with(reach.options());
         return results.of(() -> {
             PreparedApply apply = new Deciding(root, target, options.choices(), results)
                     .merging(decide -> target.prepareApply(folder, how, decide, progress));
             return new FolderOutcome(
-                    reliance(target).ofFolder(end(apply, options), folder.patterns(), apply.report()), apply.report());
+                    reliance(target).ofFolder(reach.addTo(end(apply, options)), folder.patterns(), apply.report()),
+                    apply.report());
         });
     }
 
@@ -159,9 +162,10 @@ final class RootHead extends SnapshotState implements TreeHead {
     public SchemaOutcome changeSchema(SchemaWrite write, WriteOptions options, LongConsumer progress) {
         filter.permit().requireAdmin("change the schema");
         SchemaCommit commit = new SchemaCommit(root, schema(), write, options, progress);
+        ReachProbe reach = new ReachProbe(root, filter);
         BiFunction<RootHead, WriteOptions, Outcome> run =
-                (head, own) -> commit.run(head.target(head.guard(own), own), own, head::end);
-        return commit.reporting(isProposing(options) ? propose(options, run) : run.apply(this, options));
+                (head, own) -> commit.run(head.target(head.guard(own), own).with(reach.options()), own, head::end);
+        return commit.reporting(isProposing(options) ? propose(options, run) : reach.addTo(run.apply(this, options)));
     }
 
     @Override
@@ -195,8 +199,9 @@ final class RootHead extends SnapshotState implements TreeHead {
         }
         NamedPaths named = new NamedPaths(filter, snapshot, this::schemaOf);
         named.check(write);
-        ConfigBranch target = target(rights, options);
-        return results.of(() -> reliance(target).of(write(target, write, options), write, this::editRun));
+        ReachProbe reach = new ReachProbe(root, filter);
+        ConfigBranch target = target(rights, options).with(reach.options());
+        return results.of(() -> reliance(target).of(reach.addTo(write(target, write, options)), write, this::editRun));
     }
 
     private Reliance reliance(ConfigBranch target) {

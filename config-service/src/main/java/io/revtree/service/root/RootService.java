@@ -2,6 +2,7 @@ package io.revtree.service.root;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
@@ -14,6 +15,8 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.TransactionId;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Comparison;
 import io.revtree.service.Feed;
@@ -41,6 +44,7 @@ import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.Reconcilers;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -282,6 +286,11 @@ public final class RootService implements TreeService {
     @Override
     public Reconcilers reconcilers() {
         return permit.isByRules() ? new PermittedReconcilers(root, filter) : root.reconcilers();
+    }
+
+    @Override
+    public Map<CommitId, OwnTargets> ownTargets(String reconciler, List<CommitId> commits) {
+        return Bridge.CORE.ownTargets(root, permit.readable(), reconciler, commits);
     }
 
     @Override

@@ -10,18 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The overview of a dry run or a review: its numbers of nodes, and one page of its groups.
  *
- * @param reconcilers the reconcilers that lose or gain targets
  * @param groupCount the number of all groups
  * @param groups at most {@value #GROUPS_MAX} groups, in the order of their kinds, the most harmful first; each change is in one group
  */
-public record Summary(
-        int removed,
-        int moved,
-        int updated,
-        int added,
-        List<TargetChanges> reconcilers,
-        int groupCount,
-        List<ListedGroup> groups) {
+public record Summary(int removed, int moved, int updated, int added, int groupCount, List<ListedGroup> groups) {
 
     private static final int GROUPS_MAX = 100;
 
@@ -45,7 +37,7 @@ public record Summary(
     }
 
     /** Returns the overview whose groups begin at an offset. */
-    public static Summary of(ChangeSummary all, List<TargetChanges> reconcilers, int offset) {
+    public static Summary of(ChangeSummary all, int offset) {
         List<ChangeGroup> page =
                 all.groups().stream().skip(offset).limit(GROUPS_MAX).toList();
         Iterator<ConfigChange> examples = all.examples(page).iterator();
@@ -58,7 +50,6 @@ public record Summary(
                 all.count(ChangeGroup.Kind.MOVE),
                 all.count(ChangeGroup.Kind.UPDATE),
                 all.count(ChangeGroup.Kind.ADD),
-                reconcilers,
                 all.groups().size(),
                 groups);
     }

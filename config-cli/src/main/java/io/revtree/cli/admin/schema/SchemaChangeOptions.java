@@ -12,6 +12,7 @@ import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.format.ProposalLines;
+import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.proto.ChildDeclaration;
 import io.revtree.cli.proto.Protoc;
@@ -233,6 +234,7 @@ final class SchemaChangeOptions {
     private static void checkPreview(SchemaOutcome changed, Terminal terminal) {
         Outcome preview = changed.outcome();
         ExpectOption.tell(preview.changeId(), terminal);
+        preview.reach().forEach(each -> terminal.errorLine("revtree: " + SummaryLines.reach(each)));
         if (!preview.violations().isEmpty()) {
             throw new RuleViolationException(preview.violations(), preview.violationCount());
         }

@@ -15,16 +15,19 @@ export const counts = ({removed, moved, updated, added}) =>
   </p>`;
 
 /**
- * Says which reconcilers will remove and add targets.
- * @param {ChangeSummary} summary
+ * Says how many targets of each reconciler a change makes due.
+ * @param {Preview} change
  */
-export const effects = ({reconcilers = []}) =>
-  reconcilers.map(({name, removed, added, moved}) => {
-    const calls = Object.entries({remove: removed + moved, add: added + moved})
+export const effects = ({reach = []}) =>
+  reach.map(({reconciler, targets, removed, added, moved, partial, unknown}) => {
+    const kinds = Object.entries({removed, renamed: moved, added})
       .filter(([, count]) => count)
-      .map(([verb, count]) => `${verb} ${some(count, 'target')}`);
-    return html`<p class="effect">
-      <b><bdi>${name}</bdi> will ${calls.join(' and ')}.</b>
+      .map(([kind, count]) => `${number(count)} ${kind}`);
+    const count = some(targets, 'target') + (kinds.length ? ` (${kinds.join(', ')})` : '');
+    return html`<p class="effect ${targets > 1 || removed || moved || unknown ? '' : 'slight'}">
+      Reach of
+      <b><bdi>${reconciler}</bdi>: ${unknown ? 'an unknown number of targets' : count}</b
+      >${partial ? ', not counting any that you may not read' : nothing}.
       ${moved ? html`A renamed target is removed first, and then added. A driver that ignores <code>moved_to</code> may wipe its device in between.` : nothing}
     </p>`;
   });

@@ -36,10 +36,9 @@ const undoneNote = (undone) =>
  */
 function planOf(result) {
   const {summary, schema_changes, ...nodes} = result;
-  if (!summary) return checkedChanges(result);
-  if (!summary.moved || result.violation_count || summary.group_count > summary.groups.length)
-    return html`${effects(summary)}${checkedChanges(result)}`;
-  return html`${schemaChanges(schema_changes)}${effects(summary)}${groupCards(summary.groups)}
+  if (!summary?.moved || result.violation_count || summary.group_count > summary.groups.length)
+    return html`${effects(result)}${checkedChanges(result)}`;
+  return html`${schemaChanges(schema_changes)}${effects(result)}${groupCards(summary.groups)}
     <details>
       <summary>The ${some(result.change_count, 'change')} one by one</summary>
       ${checkedChanges(nodes)}

@@ -2,6 +2,7 @@
 import {html, nothing} from '../lit/lit-html.js';
 import {number, withoutColours} from '../data/texts.js';
 import {get, ifFound, withQuery} from '../client/api.js';
+import * as places from '../client/places.js';
 import {exactTime} from '../widgets/values.js';
 import {follow, reconcilersOf, routeOf, showFeed, status} from './status.js';
 
@@ -125,7 +126,7 @@ export async function followArrivals(branch, commits) {
   /** @param {Reconciler} one */
   const ask = async ({name}) => {
     /** @type {Items<Arrival> | null} */
-    const answer = await ifFound(get(`${routeOf(name)}/arrivals`, {rev}));
+    const answer = await ifFound(get(`${routeOf(name)}/arrivals`, {rev, own: 'true'}));
     return {reconciler: name, arrivals: answer?.items ?? []};
   };
   const read = () =>
@@ -144,16 +145,39 @@ export const arrivalsOf = (all, {id}) =>
   );
 
 /**
- * Shows the progress of a commit in a few words.
+ * Shows the progress of a commit in a few words. Only the targets that it has made due count.
  * @param {Arrival} arrival
  */
-export function progress({complete, waiting, failing, taken_back_by}) {
+export function progress({complete, own, taken_back_by}) {
   if (taken_back_by)
     return mark('ROLLED-BACK', 'taken back', `Commit ${taken_back_by.slice(0, 12)} has undone this one`);
-  return complete
-    ? mark('APPLIED', 'arrived', 'Every target has this commit or a later one, or needs no call for it')
-    : html`${waiting > failing ? mark('DUE', `${number(waiting - failing)} waiting`) : nothing}
-      ${failing ? mark('FAILED', `${number(failing)} failing`) : nothing}`;
+  if (!own) return complete ? mark('APPLIED', 'arrived') : html`<small>targets not counted</small>`;
+  const {targets, waiting, failing, partial} = own;
+  if (!targets) return html`<small>${partial ? 'no readable target' : 'no target'}</small>`;
+  const share = `${number(targets - waiting)} of ${number(targets)}${partial ? '+' : ''} arrived`;
+  const title = `The targets that this commit has made due${partial ? '; hidden ones count only while they wait' : ''}`;
+  return html`${mark(waiting ? 'DUE' : 'APPLIED', share, title)}
+  ${failing ? mark('FAILED', `${number(failing)} failing`) : nothing}`;
+}
+
+/**
+ * Lists the first targets that a commit has made due.
+ * @param {Arrival & {reconciler: string}} arrival
+ */
+export function ownTargets({own, reconciler, taken_back_by}) {
+  if (!own?.first.length || taken_back_by) return nothing;
+  const branch = status.reconcilers.find(({name}) => name === reconciler)?.branch;
+  const further = own.targets - own.first.length;
+  return html`<ul class="own-targets">
+    ${own.first.map(
+      ({path, state}) =>
+        html`<li>
+          ${mark(state, state === 'FAILED' ? 'failing' : undefined)}
+          <a href=${places.href(path, '', {branch})}><bdi>${path}</bdi></a>
+        </li>`,
+    )}
+    ${further ? html`<li><small>and ${number(further)} more</small></li>` : nothing}
+  </ul>`;
 }
 
 /**

@@ -5,7 +5,7 @@ import {get, ifFound} from '../client/api.js';
 import * as places from '../client/places.js';
 import {covers, rightsAtEach} from '../client/rights.js';
 import '../widgets/keyed-list.js';
-import {arrivalsOf, followArrivals, mark, progress, span, tally} from './marks.js';
+import {arrivalsOf, followArrivals, mark, ownTargets, progress, span, tally} from './marks.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
 
@@ -79,12 +79,10 @@ const meter = (done, all) => html`<progress aria-hidden="true" max=${all || 1} v
  * @param {Arrival} arrival
  */
 function reach(arrival) {
-  const {targets, waiting, taken_back_by} = arrival;
+  const {own, taken_back_by} = arrival;
   return taken_back_by
     ? html`${progress(arrival)} <a href=${places.link(`/commit/${taken_back_by}`)}>See the rollback commit</a>`
-    : html`${meter(targets - waiting, targets)}
-        <span class="facts">${number(targets - waiting)} of ${number(targets)} targets have it</span>
-        ${progress(arrival)}`;
+    : html`${own?.targets ? meter(own.targets - own.waiting, own.targets) : nothing} ${progress(arrival)}`;
 }
 
 /**
@@ -97,6 +95,7 @@ export const commitStatus = async (commit) =>
       (one) =>
         html`<section class="delivery" aria-label="Status in ${one.reconciler}">
           <p class="summary">${reconcilerLink(one.reconciler)} ${reach(one)}</p>
+          ${ownTargets(one)}
         </section>`,
     ),
   );

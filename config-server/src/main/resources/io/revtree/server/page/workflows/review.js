@@ -41,7 +41,7 @@ export async function reviewView(page, url, isUpdate) {
       ${origin(proposal)}
       <div class="review">
         <section aria-label="The change">
-          ${schemaChanges(change.schema_changes)}${summary ? [counts(summary), effects(summary)] : nothing}
+          ${schemaChanges(change.schema_changes)}${summary ? counts(summary) : nothing}${effects(change)}
           ${commitList(review)}${proposedChange(review)}
         </section>
         <section class="panel verdict" aria-label="Review">
