@@ -228,6 +228,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     Rollbacks.goals(),
                     GrantedCalls.goals(),
                     OpenProposals.goals(),
+                    RedisReach.goals(),
                     RedisReconcilers.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
