@@ -7,6 +7,7 @@ import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -35,8 +36,14 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
-    public Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type) {
-        return root.parts().ledgers().register(name, pattern, branch, type);
+    public Ledger register(
+            ConfigRoot root,
+            String name,
+            String pattern,
+            String branch,
+            Class<? extends Message> type,
+            RolloutPolicy policy) {
+        return root.parts().ledgers().register(name, pattern, branch, type, policy);
     }
 
     @Override

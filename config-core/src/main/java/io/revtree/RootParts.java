@@ -39,8 +39,7 @@ record RootParts(
         List<Workflow> workflows = new ArrayList<>(List.of(proposals, folders, ledgers));
         Deadlines deadlines = new Deadlines(repository, branches, ledgers, List.copyOf(workflows));
         workflows.add(deadlines);
-        branches.guardMigrations((branch, head, tree, schema) ->
-                workflows.forEach(workflow -> workflow.admitMigration(branch, head, tree, schema)));
+        branches.guardWrites(List.copyOf(workflows));
         return new RootParts(repository, index, branches, watches, proposals, ledgers, folders, deadlines, workflows);
     }
 

@@ -41,7 +41,7 @@ class BridgeTest {
     /** The records of a workflow, for the one module that runs it. */
     private static final Map<String, Set<String>> RECORDS = Map.of(
             "config-reconciler",
-            Set.of("Agenda", "Assignment", "LeaseKeeper", "Ledger", "LedgerEdit", "Read"),
+            Set.of("Agenda", "Assignment", "LeaseKeeper", "Ledger", "LedgerEdit", "Read", "RolloutPolicy"),
             "config-service",
             Set.of("ProposalProtos", "ProposalRecords", "ProposedCommits"));
 

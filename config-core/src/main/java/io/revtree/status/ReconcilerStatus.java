@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param commit the commit with which the targets were compared; null if there is a problem
  * @param targets the number of targets, also removed ones whose call has not succeeded yet: the sum of the applied, due and
  *     drifted ones
- * @param due the number of targets that need a call, also running and failing ones
+ * @param due the number of targets that need a call, also running, failing and held ones
  * @param failing the number of due targets whose last call failed
  * @param drifted the number of targets with reported drift, which are not due
  * @param oldestDue the time since which the oldest due target has been due; null if none is due
@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param instance the process that holds the lease; null if no instance is running
  * @param lastSeen when an instance last renewed or released the lease, by its own clock; null if none ever did
  * @param problem why the targets cannot be compared, such as a deleted branch; the numbers are then the recorded ones. Null for none
+ * @param rollouts its roll-outs; null for a reconciler without waves
  */
 public record ReconcilerStatus(
         String name,
@@ -35,7 +36,44 @@ public record ReconcilerStatus(
         @Nullable String paused,
         @Nullable String instance,
         @Nullable Instant lastSeen,
-        @Nullable String problem) {
+        @Nullable String problem,
+        @Nullable Rollouts rollouts) {
+
+    /**
+     * Creates the status of a reconciler without waves.
+     *
+     * @param name see {@link #name()}
+     * @param pattern see {@link #pattern()}
+     * @param branch see {@link #branch()}
+     * @param commit see {@link #commit()}
+     * @param targets see {@link #targets()}
+     * @param due see {@link #due()}
+     * @param failing see {@link #failing()}
+     * @param drifted see {@link #drifted()}
+     * @param oldestDue see {@link #oldestDue()}
+     * @param paused see {@link #paused()}
+     * @param instance see {@link #instance()}
+     * @param lastSeen see {@link #lastSeen()}
+     * @param problem see {@link #problem()}
+     */
+    public ReconcilerStatus(
+            String name,
+            String pattern,
+            String branch,
+            @Nullable CommitId commit,
+            long targets,
+            long due,
+            long failing,
+            long drifted,
+            @Nullable Instant oldestDue,
+            @Nullable String paused,
+            @Nullable String instance,
+            @Nullable Instant lastSeen,
+            @Nullable String problem) {
+        this(
+                name, pattern, branch, commit, targets, due, failing, drifted, oldestDue, paused, instance, lastSeen,
+                problem, null);
+    }
 
     /**
      * Returns the number of targets that have the newest state.

@@ -135,6 +135,46 @@ public interface Reconcilers {
     void resume(String name);
 
     /**
+     * Passes the present wave of a roll-out without its soak and its check, also a halted one. Its failures no longer count.
+     *
+     * @param name the name of the reconciler
+     * @param rollout the {@linkplain Rollout#number number} of the roll-out
+     * @param wave the {@linkplain Rollout#wave wave} that the caller has seen, so that no other one is passed by accident
+     * @throws ReconcilerException if that is not the present wave of an open roll-out
+     */
+    default void passWave(String name, long rollout, int wave) {
+        throw withoutRollouts();
+    }
+
+    /**
+     * Halts all open roll-outs, each until {@link #passWave}. Open calls and rollbacks go on.
+     *
+     * @param name the name of the reconciler
+     * @param author who stops them, for the status
+     * @throws ReconcilerException if no roll-out is open
+     */
+    default void stopRollouts(String name, String author) {
+        throw withoutRollouts();
+    }
+
+    /**
+     * Lets the held targets at or below a path get their present state at once, whatever the waves and the window say.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a target, or of a place above targets; {@code /} also ends all roll-outs and their halts
+     * @return the number of these targets, and the commits that they get
+     * @throws ReconcilerException if the reconciler has no waves, or there is no such target
+     */
+    default FreedTargets free(String name, String path) {
+        throw withoutRollouts();
+    }
+
+    private UnsupportedOperationException withoutRollouts() {
+        return new UnsupportedOperationException(
+                getClass().getName() + " does not steer roll-outs; use ConfigRoot.reconcilers()");
+    }
+
+    /**
      * Deletes all records of a reconciler. The next one with this name calls every target, and knows of no removed one.
      *
      * @param name the name of the reconciler

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the error of the last call, or the description of drift, without secrets; null for none
  * @param nextTry the time of the next call after a failure; null in other states
  * @param lastAttempt the time at which the last call failed; null if no call has failed since the last success
+ * @param held why a due target gets no call, such as {@code waits for the window}; null if no roll-out or window holds it
  */
 public record TargetStatus(
         String path,
@@ -28,10 +29,11 @@ public record TargetStatus(
         int attempts,
         @Nullable String error,
         @Nullable Instant nextTry,
-        @Nullable Instant lastAttempt) {
+        @Nullable Instant lastAttempt,
+        @Nullable String held) {
 
     /**
-     * Creates a status without the time of a last attempt.
+     * Creates a status without the time of a last attempt, for a target that is not held.
      *
      * @param path see {@link #path()}
      * @param state see {@link #state()}
@@ -53,7 +55,7 @@ public record TargetStatus(
             int attempts,
             @Nullable String error,
             @Nullable Instant nextTry) {
-        this(path, state, isRemoved, appliedCommit, appliedAt, dueSince, attempts, error, nextTry, null);
+        this(path, state, isRemoved, appliedCommit, appliedAt, dueSince, attempts, error, nextTry, null, null);
     }
 
     /** The state of a target. */

@@ -17,6 +17,7 @@ import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.reconciler.Call.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +37,8 @@ import org.slf4j.LoggerFactory;
  *   <li>The records are compared with the head of the branch, which makes targets due.
  *   <li>If the store has gone back in time, all targets become uncertain, and the reconciler pauses.
  *   <li>The outcomes of all calls that have ended are recorded.
- *   <li>The holder of the lease applies the brakes, and records the beginning of as many calls as there are free slots. Targets
+ *   <li>The holder of the lease applies the brakes, and advances the roll-outs by the outcomes, the time and the verdict of a check.
+ *   <li>It records the beginning of as many calls as there are free slots, for targets that no roll-out holds. Targets
  *       that are due because a commit was rolled back go first, and pass the brakes.
  * </ol>
  *
@@ -79,10 +81,12 @@ final class Engine {
     // Used by the thread alone:
     private final List<Outcome> unrecorded = new ArrayList<>();
     private final RateLimit rate;
+    private final WaveChecker checker;
     private final @Nullable DriftSweep sweep;
     private @Nullable DueQueue queue;
     private @Nullable Registration hints;
     private @Nullable String pause;
+    private @Nullable String halt;
     private long turn;
     private long recordedSetbacks;
     private long lastCall;
@@ -99,6 +103,7 @@ final class Engine {
             wake();
         });
         this.thread = SystemCalls.daemon(this::run, "revtree-reconciler-" + ledger.name());
+        this.checker = new WaveChecker(ledger.name(), settings.check(), this::wake);
         this.rate = new RateLimit(settings.brakes().callsPerSecond());
         ReconcilerSettings.Observing<?> observing = settings.observing();
         this.sweep = observing == null ? null : new DriftSweep(observing.interval());
@@ -178,6 +183,7 @@ final class Engine {
         }
         calls.abandonAll();
         calls.close();
+        checker.abandon();
     }
 
     /** One park is not enough: a transaction wakes its own thread, so the next park returns at once. */
@@ -198,8 +204,9 @@ final class Engine {
         long tenure = lease.tenure();
         if (queue != null && queue.tenure() != tenure) {
             queue = null;
+            checker.abandon();
         }
-        boolean hasNews = !unrecorded.isEmpty() || setbacks.get() != recordedSetbacks;
+        boolean hasNews = checker.hasVerdict() || !unrecorded.isEmpty() || setbacks.get() != recordedSetbacks;
         if (tenure == 0 && !hasNews && problem == null) {
             return;
         }
@@ -270,6 +277,12 @@ final class Engine {
             LOG.warn("Reconciler {} is {}", ledger.name(), why);
         }
         pause = why;
+        String halted = agenda.whyHalted(ledger.name());
+        if (halted != null && !halted.equals(halt)) {
+            LOG.warn("Reconciler {}: {}", ledger.name(), halted);
+        }
+        halt = halted;
+        checker.follow(agenda);
     }
 
     /** Registers for the store's hints. If that fails, the polls notice changes, and the next round registers again. */
@@ -283,7 +296,7 @@ final class Engine {
 
     /** Returns the time until a call can begin, or else until the next poll. Everything else wakes the thread. */
     private long nanosToNextRound() {
-        long poll = ledger.pollInterval().toNanos();
+        long poll = nanosToPoll();
         OpenCalls.Slots slots = calls.slots();
         if (queue == null || isStopping || slots.free() <= 0) {
             return poll;
@@ -299,6 +312,15 @@ final class Engine {
             work = Math.min(work, sweep.nanosToNext());
         }
         return Math.min(next, Math.max(work, rate.nanosToNext()));
+    }
+
+    /** Returns the interval of polls, or the time until a roll-out can take a step if that is shorter. */
+    private long nanosToPoll() {
+        Agenda known = queue == null ? null : queue.agenda();
+        Instant now = ledger.clock().instant();
+        Instant poll = now.plus(ledger.pollInterval());
+        return Duration.between(now, known != null && known.nextEvent().isBefore(poll) ? known.nextEvent() : poll)
+                .toNanos();
     }
 
     /** Notes a failed round. Unless the branch or the pattern is gone, the fault may be this instance's own: another one gets a try. */
@@ -380,6 +402,10 @@ final class Engine {
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
             ReconcilerSettings.Brakes brakes = settings.brakes();
             begins = holds && edit.passesBrakes(brakes.failuresMax(), brakes.allowsMassRemoval());
+            if (holds) {
+                checker.recordVerdict(edit);
+                edit.advanceRollouts();
+            }
             urgentRetries = holds ? edit.begin(urgent.retries(), settings.timeout()) : List.of();
             urgentFresh = holds ? edit.begin(urgent.fresh(), settings.timeout()) : List.of();
             retries = begins ? edit.begin(selected.retries(), settings.timeout()) : List.of();

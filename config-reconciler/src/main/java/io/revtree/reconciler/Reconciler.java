@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +127,8 @@ public final class Reconciler implements AutoCloseable {
         private boolean isSealed;
         private boolean collectsGarbage = true;
         private ReconcilerSettings.@Nullable Observing<M> observing;
+        private RolloutPolicy policy = RolloutPolicy.STORED;
+        private @Nullable WaveCheck waveCheck;
 
         private Builder(ConfigRoot root, String name, String pattern, Class<M> type) {
             this.root = root;
@@ -277,6 +280,85 @@ public final class Reconciler implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Rolls every change out in waves; see docs/guides/rollouts.md. The start stores this option and the following ones as the
+         * reconciler's policy. An instance without them follows the stored policy.
+         *
+         * @param sizes cumulative numbers of targets or percentages, such as {@code 1,10%,100%}; {@code none} removes the policy
+         * @return this builder
+         */
+        public Builder<M> waves(String sizes) {
+            policy = policy.withWaves(sizes);
+            return this;
+        }
+
+        /**
+         * Orders the targets of a roll-out by a field, unset last. Two values never share a wave.
+         *
+         * @param field the {@linkplain io.revtree.FieldPath path} of a number, a text or an enum value within a target
+         * @return this builder
+         */
+        public Builder<M> waveBy(String field) {
+            policy = policy.withWaveBy(field);
+            return this;
+        }
+
+        /**
+         * Sets the time for which a wave waits after its targets are applied.
+         *
+         * @param time zero by default
+         * @return this builder
+         */
+        public Builder<M> soak(Duration time) {
+            policy = policy.withSoak(time.isZero() ? time : checked("the soak", time));
+            return this;
+        }
+
+        /**
+         * Lets a wave pass only if a check succeeds after its soak.
+         *
+         * @param check examines the targets that the roll-out has applied
+         * @return this builder
+         */
+        public Builder<M> check(WaveCheck check) {
+            waveCheck = Objects.requireNonNull(check, "the check is null");
+            policy = policy.withCheck();
+            return this;
+        }
+
+        /**
+         * Sets how many targets of a roll-out, in all its waves together, may fail without halting it.
+         *
+         * @param targets 0 by default
+         * @return this builder
+         */
+        public Builder<M> tolerate(long targets) {
+            policy = policy.withTolerance(targets);
+            return this;
+        }
+
+        /**
+         * Sets the running time after which the unapplied targets of a wave have failed. The check gets the same time.
+         *
+         * @param limit ten minutes by default
+         * @return this builder
+         */
+        public Builder<M> waveTimeout(Duration limit) {
+            policy = policy.withWaveTimeout(checked("the time-out of a wave", limit));
+            return this;
+        }
+
+        /**
+         * Lets calls begin only in some hours, except those of rollbacks.
+         *
+         * @param hours the days, the hours and a time zone, such as {@code Sat 02:00-04:00 Europe/Lisbon}; without days, every day
+         * @return this builder
+         */
+        public Builder<M> window(String hours) {
+            policy = policy.withWindow(hours);
+            return this;
+        }
+
         private static Duration checked(String what, Duration time) {
             if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(LONGEST) > 0) {
                 throw new IllegalArgumentException(what + " is from 1 ms to 365 days, not " + time);
@@ -289,7 +371,9 @@ public final class Reconciler implements AutoCloseable {
          *
          * @param driver applies one target
          * @return the instance, which begins to work once it holds the lease
-         * @throws io.revtree.ReconcilerException if the name is in use with another pattern or branch
+         * @throws io.revtree.ReconcilerException if the name is in use with another pattern or branch, or if the stored waves need
+         *     a check that this instance lacks
+         * @throws IllegalArgumentException if an option of roll-outs is given without {@link #waves}
          * @throws io.revtree.UnreadableTreeException if the tree has format version 1
          * @throws io.revtree.ConfigException if the name is not allowed, the branch does not exist, or the pattern cannot match nodes
          *     of the type
@@ -305,8 +389,9 @@ public final class Reconciler implements AutoCloseable {
                     new ReconcilerSettings.Brakes(callsPerSecond, failuresMax, allowsMassRemoval),
                     isSealed,
                     collectsGarbage,
-                    observing);
-            Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type);
+                    observing,
+                    waveCheck);
+            Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type, policy);
             Engine engine = new Engine(root, ledger, settings);
             engine.start();
             return new Reconciler(name, engine);

@@ -16,7 +16,8 @@ record ReconcilerSettings<M extends Message>(
         Brakes brakes,
         boolean isSealed,
         boolean collectsGarbage,
-        @Nullable Observing<M> observing) {
+        @Nullable Observing<M> observing,
+        @Nullable WaveCheck check) {
 
     record Backoff(Duration first, Duration max) {
 

@@ -13,6 +13,7 @@ import io.revtree.campus.Switch;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.Deadline;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
@@ -356,7 +357,8 @@ class MovedTargetsTest extends Campuses {
     @CsvSource({"true, APPLIED", "false, DUE"})
     void aSecondRemovalRepeatsTheAdditionsSinceTheFirstUnlessTheNodeWasAppliedBetween(boolean succeeds, State earlier) {
         running.close();
-        Ledger ledger = ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class);
+        Ledger ledger =
+                ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED);
         commit(root, "-m");
         end(ledger, begin(ledger, "m"), false);
         setVlan(root, "a", 1);
@@ -391,7 +393,8 @@ class MovedTargetsTest extends Campuses {
     @Test
     void aNodeThatReturnsToAQueuedRemovalWaitsForTheOtherRemovals() {
         running.close();
-        Ledger ledger = ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class);
+        Ledger ledger =
+                ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED);
         DueQueue queue = new DueQueue(1, ledger.clock(), HANG);
         commit(root, "+a");
         ledger.edit(false, edit -> edit.begin(List.of(path("a")), HANG).forEach(edit::abandoned));

@@ -15,6 +15,7 @@ import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.Progress;
 import io.revtree.internal.workflow.ledger.Read;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class ProgressTest extends Campuses {
 
     private final ConfigRoot root = create(3);
     private final Ledgers ledgers = (Ledgers) root.reconcilers();
-    private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class);
+    private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED);
 
     @BeforeEach
     void applyAll() {

@@ -9,6 +9,7 @@ import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,7 +126,8 @@ class RandomMovesTest extends Campuses {
         Run(ConfigRoot root, boolean wipesOnMove) {
             this.root = root;
             this.branch = root.branch(SERVED, "main");
-            this.ledger = ((Ledgers) root.reconcilers()).register("push", SWITCHES, SERVED, Switch.class);
+            this.ledger = ((Ledgers) root.reconcilers())
+                    .register("push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED);
             this.wipesOnMove = wipesOnMove;
         }
 

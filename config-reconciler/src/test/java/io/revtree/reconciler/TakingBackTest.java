@@ -10,6 +10,7 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.TargetStatus.State;
@@ -203,7 +204,7 @@ class TakingBackTest extends Campuses {
 
     private void assertThatNoCallCanBegin(ConfigRoot root) {
         var unused = ((Ledgers) root.reconcilers())
-                .register("push", SWITCHES, "main", Switch.class)
+                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED)
                 .edit(
                         false,
                         edit -> assertThat(edit.begin(List.of(path("s0")), HANG))

@@ -9,6 +9,7 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.refs.RefProtos.Lease;
 import io.revtree.sample.LogicalDevice;
@@ -124,7 +125,8 @@ final class ReconcilerSimulation {
         SimulatedProcess process = new SimulatedProcess("conductor", scheduler, 0);
         Faults none = new Faults(scheduler, trace, new CurrentRates(FaultRates.NONE), process);
         ConfigRoot root = open(process, new SimulatedStore(state, scheduler, none));
-        var unused = ((Ledgers) root.reconcilers()).register(NAME, Network.PATTERN, root.name(), LogicalDevice.class);
+        var unused = ((Ledgers) root.reconcilers())
+                .register(NAME, Network.PATTERN, root.name(), LogicalDevice.class, RolloutPolicy.STORED);
         List<Device> devices = Network.DEVICES.stream()
                 .map(path -> new Device(path, plan.fences(), plan.timeout().toNanos(), scheduler))
                 .toList();

@@ -11,7 +11,9 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.examples.access.Device;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.server.http.Route;
 import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.SessionStore;
@@ -176,7 +178,9 @@ class OpenApiTest {
         network.root.update(
                 "/devices/olt-01",
                 Device.newBuilder().setId("olt-01").setVlan(10).build());
-        ((Ledgers) network.root.reconcilers()).register("push", "/devices/*", "main", Device.class);
+        ((Ledgers) network.root.reconcilers())
+                .register("push", "/devices/*", "main", Device.class, RolloutPolicy.STORED.withWaves("1"))
+                .edit(true, LedgerEdit::advanceRollouts);
     }
 
     @AfterEach

@@ -29,6 +29,7 @@ import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.lang.reflect.Constructor;
 import java.util.HexFormat;
 import java.util.List;
@@ -121,7 +122,13 @@ public interface Bridge {
     ConfigDiff unconverted(ConfigDiff diff);
 
     /** Registers a reconciler, and returns its records. */
-    Ledger register(ConfigRoot root, String name, String pattern, String branch, Class<? extends Message> type);
+    Ledger register(
+            ConfigRoot root,
+            String name,
+            String pattern,
+            String branch,
+            Class<? extends Message> type,
+            RolloutPolicy policy);
 
     /** The count of the targets that a previewed commit would make due. */
     @FunctionalInterface

@@ -2,6 +2,7 @@ package io.revtree.internal.commit.branch;
 
 import io.revtree.ChangeId;
 import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
@@ -70,6 +71,7 @@ public final class Branch {
     private final CommitReports reports;
     private final CommitFollower follower;
     private final Supplier<DeadlineGuard> deadlines;
+    private final List<WorkflowGuard> guards;
     private final Hooks hooks;
     private final Checks checks;
     private final List<BranchListener> listeners = new CopyOnWriteArrayList<>();
@@ -86,7 +88,8 @@ public final class Branch {
             byte[] value,
             CommitFollower follower,
             Supplier<DeadlineGuard> deadlines,
-            MigrationGuard migrations) {
+            List<WorkflowGuard> guards) {
+        this.guards = guards;
         this.deadlines = deadlines;
         this.follower = follower;
         this.repository = repository;
@@ -99,7 +102,7 @@ public final class Branch {
                 name,
                 this::head,
                 this::limited,
-                (head, tree, schema) -> migrations.admit(this, head, tree, schema));
+                (head, tree, schema) -> guards.forEach(guard -> guard.admitMigration(this, head, tree, schema)));
         this.groupCommit = new GroupCommit(
                 name, store.limits(), repository.settings().commitTimeout().toNanos(), headReader.read(value, null));
         this.scheduler = new FairScheduler(repository, name, groupCommit, headReader, this::refresh);
@@ -274,6 +277,11 @@ public final class Branch {
     ConfigPreview preview(BranchHead head, CommitInfo info, BranchUpdate update) {
         return drafter.preview(
                 head, info, info.deadline() == null ? update : deadlines.get().admit(this, info, head, update));
+    }
+
+    /** Throws if a workflow does not let a node get another key now. */
+    public void admitMove(ConfigPath from, List<ConfigPath> vacated) {
+        guards.forEach(guard -> guard.admitMove(this, from, vacated));
     }
 
     /** Returns the deadlines of the tree's commits. */

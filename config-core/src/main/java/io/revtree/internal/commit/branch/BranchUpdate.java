@@ -15,10 +15,13 @@ public sealed interface BranchUpdate {
     /** Returns the tree that the branch will have. */
     Tree tree();
 
-    /** Returns the schema that a migration, a merge or a fast-forward brings; else that of the head, which is given. */
+    /** Returns the schema that a migration, a restart, a merge or a fast-forward brings; else that of the head, which is given. */
     default BlobId schemaOr(BlobId head) {
         if (this instanceof Migrate migrate) {
             return migrate.schema;
+        }
+        if (this instanceof Restart restart) {
+            return Objects.requireNonNullElse(restart.schema, head);
         }
         if (this instanceof Merge merge) {
             return Objects.requireNonNullElse(merge.schema, merge.merged.schema());
@@ -45,8 +48,8 @@ public sealed interface BranchUpdate {
         if (this instanceof DeadlineEnd end) {
             return new DeadlineEnd(other, end.merged, end.body);
         }
-        if (this instanceof Restart) {
-            return new Restart(other);
+        if (this instanceof Restart restart) {
+            return new Restart(other, restart.schema);
         }
         if (this instanceof Migrate migrate) {
             return new Migrate(other, migrate.converted, migrate.schema, migrate.counts);
@@ -69,8 +72,9 @@ public sealed interface BranchUpdate {
      * that of the head.
      *
      * @param tree the tree of the commit
+     * @param schema the schema of the commit; null for that of any other commit on the head
      */
-    record Restart(Tree tree) implements BranchUpdate {}
+    record Restart(Tree tree, @Nullable BlobId schema) implements BranchUpdate {}
 
     /**
      * New commit that replaces the schema of the branch by a newer one. None is made if schema and tree equal

@@ -10,6 +10,7 @@ import io.revtree.internal.commit.refs.RefName;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.store.BlobId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +30,7 @@ public final class Branches {
     private final CommitFollower follower;
     private final ConcurrentMap<String, Branch> open = new ConcurrentHashMap<>();
     private volatile @Nullable DeadlineGuard deadlines;
-    private volatile MigrationGuard migrations = MigrationGuard.NONE;
+    private volatile List<WorkflowGuard> guards = List.of();
 
     public Branches(Repository repository, CommitFollower follower) {
         this.follower = follower;
@@ -41,9 +42,9 @@ public final class Branches {
         deadlines = guard;
     }
 
-    /** Sets the preconditions of migrations, before any branch is opened. */
-    public void guardMigrations(MigrationGuard guard) {
-        migrations = guard;
+    /** Sets the preconditions of migrations and moves, before any branch is opened. */
+    public void guardWrites(List<WorkflowGuard> all) {
+        guards = all;
     }
 
     /** Returns the deadlines of the tree's commits. */
@@ -79,7 +80,7 @@ public final class Branches {
                     "there is no branch '" + RefName.shown(name) + "'; there are " + names());
         }
         // Created outside of the map, which would block other branches while the store is read.
-        Branch opened = new Branch(repository, name, value, follower, this::deadlines, migrations);
+        Branch opened = new Branch(repository, name, value, follower, this::deadlines, guards);
         Branch before = open.putIfAbsent(name, opened);
         return before == null ? opened : before;
     }

@@ -61,7 +61,7 @@ final class Drafter {
      */
     private record NextState(Tree tree, BlobId schema, boolean moves, List<Violation> found) {}
 
-    /** The {@link MigrationGuard} of this branch. */
+    /** The call of {@link WorkflowGuard#admitMigration} for this branch. */
     @FunctionalInterface
     interface MigrationAdmission {
         void admit(BranchHead head, Tree tree, BlobId schema);

@@ -49,6 +49,7 @@ public final class SideBranch<S> {
     private final SideHeadRef ref;
     private final Function<Tree, S> decode;
     private final BiFunction<S, Tree, Tree> encode;
+    private final Function<S, List<String>> features;
 
     /** Made on first use, because compiling its schema would slow down every command. */
     private @Nullable Repository repository;
@@ -71,6 +72,22 @@ public final class SideBranch<S> {
             Message prototype,
             Function<Tree, S> decode,
             BiFunction<S, Tree, Tree> encode) {
+        this(users, name, prototype, decode, encode, state -> List.of());
+    }
+
+    /**
+     * Does the same for a branch with states that older programs must not act on.
+     *
+     * @param features returns the required features of a state
+     */
+    public SideBranch(
+            Repository users,
+            String name,
+            Message prototype,
+            Function<Tree, S> decode,
+            BiFunction<S, Tree, Tree> encode,
+            Function<S, List<String>> features) {
+        this.features = features;
         this.users = users;
         this.name = name;
         this.empty = prototype.getDefaultInstanceForType();
@@ -202,7 +219,7 @@ public final class SideBranch<S> {
                     () -> {
                         throw new IllegalStateException("a side commit has no deadline");
                     },
-                    MigrationGuard.NONE);
+                    List.of());
             return Objects.requireNonNullElse(branch.compareAndExchange(null, opened), opened);
         }
         if (!Arrays.equals(value, known.head().value())) {
@@ -212,10 +229,16 @@ public final class SideBranch<S> {
     }
 
     private BranchUpdate update(BranchHead head, UnaryOperator<S> change, BooleanSupplier dropsHistory) {
-        Tree tree = encode.apply(change.apply(decode.apply(head.tree())), head.tree());
+        S state = change.apply(decode.apply(head.tree()));
+        Tree tree = encode.apply(state, head.tree());
+        BlobId linked = repository().schemas().next(head.commit().schema());
+        BlobId needed = repository().schemas().requiring(linked, features.apply(state));
+        if (!needed.equals(linked)) {
+            return new BranchUpdate.Restart(tree, needed);
+        }
         return head.commit().sequence() + 1 < COMMITS_MAX && !dropsHistory.getAsBoolean()
                 ? new BranchUpdate.Change(tree)
-                : new BranchUpdate.Restart(tree);
+                : new BranchUpdate.Restart(tree, null);
     }
 
     private void create(byte @Nullable [] held, WriteTries tries) {

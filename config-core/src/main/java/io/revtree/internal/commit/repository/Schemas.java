@@ -211,7 +211,19 @@ public final class Schemas {
 
     /** Returns the id of a schema that this process has made, and keeps it for commits that link it. */
     public BlobId idOf(TreeSchema made) {
-        StoredObject object = encode(made);
+        return keep(encode(made));
+    }
+
+    /** Returns the id of a side branch's schema with just these required features. */
+    public BlobId requiring(BlobId schema, List<String> features) {
+        SchemaBody body = SchemaBody.parse(body(isProgram(schema) ? stored : object(schema)));
+        return body.required().equals(features)
+                ? schema
+                : keep(StoredObject.encode(
+                        ObjectKind.SCHEMA, List.of(), body.requiring(features).encode()));
+    }
+
+    private BlobId keep(StoredObject object) {
         combined.put(object.id(), object);
         return object.id();
     }

@@ -40,6 +40,7 @@ public final class TransactionMoves {
         Tree before = tree.hash();
         Tree after = move.applyTo(before);
         refuseWaiting(from, to, before, after);
+        branch.admitMove(from, move.vacated());
         if (filter instanceof EditSealer sealer) {
             after = sealer.moved(before, after.hash());
         }

@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record SchemaBody(String root, byte[] files, List<String> required) {
 
+    /** The feature of a reconciler's side branch that has waves. Its state needs it, not its types. */
+    public static final String ROLLOUTS = "rollouts";
+
     private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
 
     /**
@@ -46,7 +49,18 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
         return new SchemaBody(root, files, List.copyOf(required));
     }
 
-    byte[] encode() {
+    /** Returns the same types with other features. */
+    public SchemaBody requiring(List<String> features) {
+        return new SchemaBody(root, files, features);
+    }
+
+    /** Returns the body with the features that follow from its types. */
+    SchemaBody ofTypes() {
+        return requiring(
+                required.stream().filter(feature -> !feature.equals(ROLLOUTS)).toList());
+    }
+
+    public byte[] encode() {
         ByteWriter body = new ByteWriter();
         body.string(root);
         body.bytes(files);

@@ -217,7 +217,7 @@ public final class TreeSchema {
      * @throws io.revtree.UnreadableTreeException if it requires a feature of a later release
      */
     public static TreeSchema ofStored(byte[] bytes) {
-        SchemaBody body = SchemaBody.parse(bytes);
+        SchemaBody body = SchemaBody.parse(bytes).ofTypes();
         body.checkKnown();
         TreeSchema schema = ofStored(body);
         if (!schema.required().equals(body.required())) {

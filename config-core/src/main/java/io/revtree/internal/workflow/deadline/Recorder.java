@@ -54,7 +54,17 @@ final class Recorder implements DeadlineGuard {
     @Override
     public BranchUpdate admit(Branch branch, CommitInfo info, BranchHead head, BranchUpdate update) {
         checkDeadline(branch, info);
-        return withOneParent(branch, head, update);
+        return admitted(branch, info, head, update);
+    }
+
+    private BranchUpdate admitted(Branch branch, CommitInfo info, BranchHead head, BranchUpdate update) {
+        BranchUpdate single = withOneParent(branch, head, update);
+        Deadline deadline = Objects.requireNonNull(info.deadline());
+        String reconciler = deadline.reconciler();
+        if (reconciler != null) {
+            ledgers.admitDeadline(reconciler, deadline.within(), branch, head, single.tree());
+        }
+        return single;
     }
 
     @Override
@@ -177,7 +187,7 @@ final class Recorder implements DeadlineGuard {
         public BranchUpdate onto(BranchHead head) {
             BranchUpdate update = attempt.onto(head);
             merged = update.secondParent();
-            return withOneParent(branch, head, update);
+            return admitted(branch, info, head, update);
         }
 
         @Override

@@ -112,7 +112,8 @@ final class Settler {
                     entry,
                     Settler::waits,
                     next -> next.setState(State.TAKING_BACK)
-                            .setReason(entry.getReconciler() + " failed permanently")
+                            .setReason(entry.getReconciler()
+                                    + (progress.isHalted() ? " halted its roll-out" : " failed permanently"))
                             .setFailedTarget(DeadlineRecords.line(failed, TEXT_CHARS_MAX))
                             .setError(oneLine(Objects.requireNonNullElse(progress.error(), ""))));
         }

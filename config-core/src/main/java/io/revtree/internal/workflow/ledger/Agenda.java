@@ -1,12 +1,20 @@
 package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.internal.workflow.rollout.RolloutReport;
+import io.revtree.internal.workflow.rollout.Roster;
 import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.OpenRolloutOrBuilder;
 import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The due targets in one committed state of the records, from which the holder of the lease picks its calls. Immutable. */
@@ -41,11 +49,25 @@ public final class Agenda {
             Duration openTimeout,
             boolean isUrgent) {}
 
+    /**
+     * A wave that waits for its check.
+     *
+     * @param soakSince tells one soak of the wave from another, so that a late verdict passes nothing
+     */
+    public record SoakedWave(long rollout, int index, long soakSince) {
+
+        static SoakedWave of(OpenRolloutOrBuilder rollout) {
+            return new SoakedWave(rollout.getNumber(), rollout.getWave(), rollout.getSoakSince());
+        }
+    }
+
     private final Records records;
+    private final Holds holds;
     private final CommitState head;
 
     /** @param head the state with which the records were compared, which their cursor may lag behind */
-    Agenda(Records records, CommitState head) {
+    Agenda(Records records, CommitState head, Holds holds) {
+        this.holds = holds;
         this.records = records;
         this.head = head;
     }
@@ -56,6 +78,48 @@ public final class Agenda {
 
     CommitState head() {
         return head;
+    }
+
+    Holds holds() {
+        return holds;
+    }
+
+    /** Returns the next moment at which the roll-outs need a transaction; {@link Instant#MAX} for none. */
+    public Instant nextEvent() {
+        return holds.nextEvent();
+    }
+
+    /** Returns why a roll-out is halted; null if none is. */
+    public @Nullable String whyHalted(String name) {
+        return new RolloutReport(name, holds, true).whyHalted(0);
+    }
+
+    /** Returns the waves that wait for the check, the oldest roll-out first. */
+    public List<SoakedWave> soakedWaves() {
+        return holds.staging().getRolloutsList().stream()
+                .filter(rollout -> holds.staging().getPolicy().getHasCheck() && holds.hasSoaked(rollout))
+                .map(SoakedWave::of)
+                .toList();
+    }
+
+    /** Returns the paths that a roll-out has applied up to a wave. A removed or a tolerated device would fail any check. */
+    public List<String> appliedUpTo(SoakedWave wave) {
+        return records.roster()
+                .members(wave.rollout)
+                .filter(member -> member.getWave() <= wave.index)
+                .map(Roster::path)
+                .filter(path -> {
+                    Pending row = records.pending(path);
+                    Result last = records.result(path);
+                    return last != null
+                            && !last.getFailed()
+                            && (row == null || row.getStage().getRollout() != wave.rollout);
+                })
+                .toList();
+    }
+
+    public Duration waveTimeout() {
+        return Duration.of(holds.staging().getPolicy().getWaveTimeout(), ChronoUnit.MICROS);
     }
 
     public boolean isPaused() {
@@ -73,7 +137,7 @@ public final class Agenda {
     }
 
     /**
-     * Passes on the targets that differ from an earlier agenda, or all for null. The entry is null for a target that needs no call, or waits
+     * Passes on the targets that differ from an earlier agenda, or all for null. The entry is null for a target that needs no call, is held, or waits
      * for the removal of its old path.
      *
      * @throws io.revtree.CorruptObjectException if the earlier state has been collected
@@ -85,9 +149,23 @@ public final class Agenda {
                 changes.accept(old.getMovedTo(), entry(records.pending(old.getMovedTo())));
             }
         });
+        if (earlier != null) {
+            heldOtherwise(earlier).forEach(row -> changes.accept(Records.path(row), entry(row)));
+        }
     }
 
-    private static Kind kind(Pending row) {
+    /** Returns the targets that a wave, a halt or the window has held or let go since an earlier agenda, without an edit of their records. */
+    private Stream<Pending> heldOtherwise(Agenda earlier) {
+        Stream<Pending> candidates = Objects.equals(holds.windowOpens(), earlier.holds.windowOpens())
+                ? earlier.holds.staging().getRolloutsList().stream()
+                        .filter(rollout -> !holds.holdsAlike(rollout.getNumber(), earlier.holds))
+                        .flatMap(rollout -> earlier.records.roster().members(rollout.getNumber()))
+                        .flatMap(member -> Stream.ofNullable(records.pending(Roster.path(member))))
+                : records.pending();
+        return candidates.filter(row -> (holds.of(row) == null) != (earlier.holds.of(row) == null));
+    }
+
+    static Kind kind(Pending row) {
         if (row.getRemoved() || row.getVacates()) {
             return Kind.REMOVAL;
         }
@@ -95,7 +173,7 @@ public final class Agenda {
     }
 
     private @Nullable Entry entry(@Nullable Pending row) {
-        if (row == null || row.getWaits() || Handovers.awaited(records, row) != null) {
+        if (row == null || row.getWaits() || holds.of(row) != null || Handovers.awaited(records, row) != null) {
             return null;
         }
         return new Entry(

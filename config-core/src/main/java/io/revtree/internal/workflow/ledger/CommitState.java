@@ -142,6 +142,10 @@ final class CommitState {
         return tree.read(ConfigPath.parse(target), -1).toByteString();
     }
 
+    TreeSchema schema() {
+        return repository.schemas().read(commit.schema());
+    }
+
     int era() {
         return repository.schemas().eraOf(commit.schema());
     }
@@ -154,8 +158,7 @@ final class CommitState {
         if (era >= era() || copy.isEmpty()) {
             return era == era() ? copy : ByteString.EMPTY;
         }
-        ForwardConversion conversion =
-                ForwardConversion.keepingRemoved(repository.schemas().read(commit.schema()), era);
+        ForwardConversion conversion = ForwardConversion.keepingRemoved(schema(), era);
         return ByteString.copyFrom(conversion.message(
                 tree.context().rootType(), ConfigPath.parse(target), copy.toByteArray(), effect -> {}));
     }
@@ -163,10 +166,7 @@ final class CommitState {
     /** Returns whether the bytes at a path may mean something else here than in an era. */
     boolean isRewritten(ConfigPath path, int era) {
         try {
-            return era > era()
-                    || (era < era()
-                            && new ForwardConversion(repository.schemas().read(commit.schema()), era)
-                                    .rewritesAt(tree, path));
+            return era > era() || (era < era() && new ForwardConversion(schema(), era).rewritesAt(tree, path));
         } catch (NodeNotFoundException | InvalidPathException e) {
             return false; // a read of a path that the schema lacks
         }
@@ -177,8 +177,7 @@ final class CommitState {
         if (older.era() >= era()) {
             return older;
         }
-        ForwardConversion conversion =
-                ForwardConversion.keepingRemoved(repository.schemas().read(commit.schema()), older.era());
+        ForwardConversion conversion = ForwardConversion.keepingRemoved(schema(), older.era());
         Tree like = tree.across(repository.storedContext(commit.schema()));
         return new CommitState(
                 repository, commit, conversion.at(older.tree.across(like.context()), path, like, effect -> {}), birth);
@@ -186,7 +185,7 @@ final class CommitState {
 
     /** Returns an earlier {@link #content} of a target without the values that migrations have dropped since. */
     ByteString converted(String target, ByteString copy) {
-        TreeSchema schema = repository.schemas().read(commit.schema());
+        TreeSchema schema = schema();
         return schema.migrations().isEmpty()
                 ? copy
                 : ByteString.copyFrom(new ForwardConversion(schema, era())

@@ -93,6 +93,6 @@ final class CoveredTargets {
                 return new Progress(true, false, path, row.getError());
             }
         }
-        return waiting.isEmpty() ? others : new Progress(true, false, others.failedTarget(), others.error());
+        return waiting.isEmpty() ? others : others.unapplied();
     }
 }

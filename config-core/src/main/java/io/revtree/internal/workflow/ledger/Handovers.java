@@ -39,8 +39,36 @@ final class Handovers {
 
     /** Returns the removal for which a target waits; null for none. One that has failed permanently has ended. */
     static @Nullable Pending awaited(Records records, Pending row) {
-        Pending source = row.getVacates() ? null : source(records, row);
+        return row.getVacates() ? null : giver(records, row);
+    }
+
+    /** Returns the same, also for a target that has to vacate first. */
+    static @Nullable Pending giver(Records records, Pending row) {
+        Pending source = source(records, row);
         return source == null || source.getWaits() ? null : source;
+    }
+
+    /** Returns a pending target, and then those that unfinished moves connect with it; none if the path is not pending. */
+    static List<Pending> connected(Records records, String path) {
+        Pending first = records.pending(path);
+        if (first == null || !isInvolved(first)) {
+            return first == null ? List.of() : List.of(first);
+        }
+        Map<String, Pending> found = new LinkedHashMap<>();
+        Pending row = first;
+        while (row != null && found.putIfAbsent(row.getKey(), row) == null) {
+            row = giver(records, row);
+        }
+        row = taker(records, first);
+        while (row != null && found.putIfAbsent(row.getKey(), row) == null) {
+            row = taker(records, row);
+        }
+        return List.copyOf(found.values());
+    }
+
+    private static @Nullable Pending taker(Records records, Pending row) {
+        Pending taker = row.getMovedTo().isEmpty() ? null : records.pending(row.getMovedTo());
+        return taker != null && row.equals(giver(records, taker)) ? taker : null;
     }
 
     /** Returns the path that has yet to hand its device over to a target; null for none. */

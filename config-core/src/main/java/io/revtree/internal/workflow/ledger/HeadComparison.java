@@ -44,6 +44,7 @@ final class HeadComparison {
     private final CommitState head;
     private final Cursor cursor;
     private final Resealer resealer;
+    private final Stages stages;
     private final TargetPattern pattern;
     private final Lineage lineage;
 
@@ -63,12 +64,17 @@ final class HeadComparison {
         this.cursor = records.header().getCursor();
         this.continues = head.continues(cursor);
         this.resealer = new Resealer(repository, timeline);
+        this.stages = new Stages(records, timeline);
         this.pattern = TargetPattern.parse(records.header().getPattern());
         this.lineage = new Lineage(repository, pattern, head, merges);
     }
 
     CommitState head() {
         return head;
+    }
+
+    Stages stages() {
+        return stages;
     }
 
     Resealer resealer() {
@@ -175,13 +181,14 @@ final class HeadComparison {
         }
     }
 
-    /** Frees the targets from the brakes that a commit made due by rolling another one back. */
+    /** Frees the targets from the brakes and the waves that a commit made due by rolling another one back. */
     private void hurry(Step rollback) {
         try {
             for (String path : rollback.madeDue(records, reader -> true)) {
                 Pending old = records.pending(path);
                 if (old != null && !old.getDrifted()) {
                     Pending.Builder pending = old.hasOpen() ? old.toBuilder() : dueAtOnce(old.toBuilder());
+                    stages.rolledBack(pending, path, rollback);
                     records.putPending(
                             path,
                             pending.setTakeBack(rollback.sequence())
@@ -198,7 +205,7 @@ final class HeadComparison {
         try {
             for (Step rollback : firstAfter == 0 ? List.<Step>of() : timeline.rollbackStepsAfter(firstAfter - 1)) {
                 if (rollback.changes(path, call)) {
-                    pending.setTakeBack(rollback.sequence());
+                    stages.rolledBack(pending.setTakeBack(rollback.sequence()), path, rollback);
                 }
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {
@@ -262,6 +269,7 @@ final class HeadComparison {
         if (!keepsSchema && !cursor.getSchema().isEmpty()) {
 
             records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, cursor)));
+            stages.reseal(resealer, cursor, continues ? cursor.getSequence() : -1);
         }
     }
 

@@ -13,16 +13,19 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -55,6 +58,9 @@ public final class Ledger {
     private final String pattern;
     private final String branchName;
     private final SideBranch<Records> side;
+
+    /** The options of this instance, for records that it creates again. */
+    private volatile RolloutPolicy policy = RolloutPolicy.STORED;
 
     /** The states that were used last, which are those of the cursor and the head; kept for their digests. */
     private final Map<BlobId, CommitState> recent = Collections.synchronizedMap(new LinkedHashMap<>(8, 0.75f, true) {
@@ -90,7 +96,8 @@ public final class Ledger {
                 SideRefs.RECONCILER + name,
                 Header.getDefaultInstance(),
                 Records::new,
-                (records, tree) -> records.toTree());
+                (records, tree) -> records.toTree(),
+                records -> records.hasWaves() ? List.of(SchemaBody.ROLLOUTS) : List.of());
     }
 
     static LeaseRef lease(Repository repository, String name) {
@@ -134,6 +141,12 @@ public final class Ledger {
      * copy: they do not tell what the devices have.
      */
     public void register() {
+        register(null);
+    }
+
+    /** Does the same for an instance that starts, and stores its options. */
+    void register(@Nullable RolloutPolicy given) {
+        policy = Objects.requireNonNullElse(given, policy);
         Records stored = side.read();
         long number = stored == null ? 0 : stored.header().getLease();
         if (lease().read() == null) {
@@ -149,10 +162,14 @@ public final class Ledger {
             lease().create(number + 1);
         }
         commit(records -> {
-            if (!records.isRegistered()) {
+            boolean isNew = !records.isRegistered();
+            if (isNew) {
                 records.header().setPattern(pattern).setBranch(branchName).setCollected(repository.now());
             }
             checkIsOwn(records);
+            if (isNew || given != null) {
+                policy.storeIn(name, records);
+            }
         });
     }
 
@@ -214,6 +231,7 @@ public final class Ledger {
         repository.checkOpen();
         BranchHead fresh = refresh();
         AtomicReference<@Nullable HeadComparison> last = new AtomicReference<>();
+        AtomicReference<@Nullable Holds> holds = new AtomicReference<>();
         Records committed = side.commitIfExists(
                 records -> {
                     checkIsOwn(records);
@@ -221,7 +239,9 @@ public final class Ledger {
                         records.saveCursor();
                     }
                     HeadComparison comparison = compare(records, fresh);
-                    edits.accept(new LedgerEdit(this, records, comparison));
+                    LedgerEdit edit = new LedgerEdit(this, records, comparison);
+                    edits.accept(edit);
+                    holds.set(edit.holds());
                     last.set(comparison);
                     return records;
                 },
@@ -229,7 +249,7 @@ public final class Ledger {
         if (committed == null) {
             throw forgotten();
         }
-        return new Agenda(committed, Objects.requireNonNull(last.get()).head());
+        return new Agenda(committed, Objects.requireNonNull(last.get()).head(), Objects.requireNonNull(holds.get()));
     }
 
     /** Returns whether an {@link #edit} would find and save nothing new since an agenda. It reads two refs, and never writes. */
@@ -238,6 +258,7 @@ public final class Ledger {
         boolean isSaved = agenda.records().header().getCursor().getCommit().equals(RecordIds.bytes(head));
         if ((savesCursor && !isSaved)
                 || agenda.records().header().getIncomplete()
+                || !agenda.holds().isValidAt(clock().instant())
                 || !refresh().commit().id().equals(head)) {
             return false;
         }
@@ -266,10 +287,11 @@ public final class Ledger {
         }
         HeadComparison comparison = new HeadComparison(repository, records, state, merges);
         comparison.run(recent::get);
+        comparison.stages().follow();
         return comparison;
     }
 
-    private CommitState stateOf(BranchHead head) {
+    CommitState stateOf(BranchHead head) {
         CommitState state = recent.get(head.commit().id());
         if (state == null || state.birth() != head.birth()) {
             state = new CommitState(

@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.ledger;
 import com.google.protobuf.ByteString;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.ledger.LedgerProtos.Applied;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.OpenCall;
@@ -48,6 +49,9 @@ public final class LedgerEdit {
     public long claim(long lease) {
         if (lease > header.getLease()) {
             header.setLease(lease).setCall(Math.max(header.getCall(), now));
+            records.roster()
+                    .rollouts()
+                    .forEach(rollout -> rollout.clearSoakSince().clearRunningSince());
         }
         return header.getLease();
     }
@@ -77,15 +81,35 @@ public final class LedgerEdit {
         return header.getPause() == Header.Pause.NONE;
     }
 
-    /** Records that calls begin for those of some targets that are still due, and that no pause holds. */
+    /** Records the verdict of a check: its error, or null if the wave passes. */
+    public void checked(Agenda.SoakedWave wave, @Nullable String error) {
+        rollouts().checked(wave, error);
+    }
+
+    /** Passes, halts and begins the roll-outs for which the time has come. Only the holder of the lease does this. */
+    public void advanceRollouts() {
+        if (records.hasWaves()) {
+            rollouts().advance();
+        }
+    }
+
+    /** Records that calls begin for those of some targets that are still due, and that no pause and no roll-out holds. */
     public List<Assignment> begin(List<String> paths, Duration timeout) {
+        if (paths.isEmpty()) {
+            return List.of();
+        }
         comparison.readAhead(paths);
+        if (records.hasWaves()) {
+            paths.forEach(this::closeLostCall);
+        }
+        Holds holds = holds();
         List<Assignment> begun = new ArrayList<>();
         for (String path : paths) {
             Pending pending = records.pending(path);
             if (pending != null
                     && !pending.getWaits()
-                    && !isHeld(pending)
+                    && !isPaused(pending)
+                    && holds.of(pending) == null
                     && Handovers.awaited(records, pending) == null) {
                 begun.add(begin(path, pending, timeout));
             }
@@ -93,15 +117,27 @@ public final class LedgerEdit {
         return begun;
     }
 
-    private boolean isHeld(Pending pending) {
+    /** The stage of a target stands still during its call, so it may allow a state that the head no longer has. */
+    private void closeLostCall(String path) {
+        Pending old = records.pending(path);
+        if (old != null && old.hasOpen()) {
+            records.putPending(path, withoutLostCall(old));
+        }
+    }
+
+    private Pending.Builder withoutLostCall(Pending old) {
+        return withTried(
+                old.toBuilder().clearOpen(), comparison.contentAt(old.getOpen().getCommit(), Records.path(old)));
+    }
+
+    private boolean isPaused(Pending pending) {
         return header.getPause() != Header.Pause.NONE && !(Records.isUrgent(pending) && records.passesUrgent());
     }
 
     private Assignment begin(String path, Pending old, Duration timeout) {
         long number = header.getCall() + 1;
         header.setCall(number).setUncollected(header.getUncollected() + 1);
-        Pending.Builder pending =
-                withTried(old.toBuilder(), comparison.contentAt(old.getOpen().getCommit(), path));
+        Pending.Builder pending = withoutLostCall(old);
         Result last = records.result(path);
         boolean isCertain = last != null
                 && !old.getUncertain()
@@ -115,6 +151,7 @@ public final class LedgerEdit {
         if (old.getWipes() && !wipes(call)) {
             repeatAdditions(old); // the removal is given up
         }
+        stages().begun(pending, call);
         OpenCall.Builder open = OpenCall.newBuilder()
                 .setNumber(number)
                 .setLease(header.getLease())
@@ -147,7 +184,11 @@ public final class LedgerEdit {
     private boolean repeat(String path) {
         boolean repeats = head.has(path) && Handovers.holds(records, path);
         if (repeats) {
+            boolean wasApplied = records.pending(path) == null;
             makeDue(path);
+            if (wasApplied) {
+                stages().exempt(path); // a wiped device must not wait for a wave to get its state back
+            }
         }
         return repeats;
     }
@@ -228,6 +269,11 @@ public final class LedgerEdit {
         if (repeats || isHalfDone || old.getTakeBack() >= firstAfter(call)) {
             pending.setTakeBack(old.getTakeBack());
         }
+        if (isHalfDone ? !isSame || Handovers.isInvolved(pending) : repeats && isSame) {
+            stages().repeats(pending, old.getStage(), call);
+        } else {
+            stages().succeeded(pending, old.getStage(), path);
+        }
         if (!isSame) {
             comparison.hurry(pending, path, result, firstAfter(call));
         }
@@ -263,6 +309,8 @@ public final class LedgerEdit {
         if (backoff == null) {
             pending.setRefusedBefore(firstAfter(call));
         }
+        records.putResult(call.path(), result, firstAfter(call));
+        stages().repeats(pending, old.getStage(), call);
         if (old.getOpen().getAgain()
                 || !head.isSameFor(old.getVacates() ? Read.ABSENT : head.digest(call.path()), result)
                 || !call.destination().equals(old.getMovedTo())
@@ -277,7 +325,6 @@ public final class LedgerEdit {
         } else {
             pending.setNextTry(now + TimeUnit.MICROSECONDS.convert(backoff));
         }
-        records.putResult(call.path(), result, firstAfter(call));
         records.putPending(call.path(), pending);
     }
 
@@ -365,6 +412,22 @@ public final class LedgerEdit {
             pending.getOpenBuilder().setAgain(true);
         }
         records.putPending(path, pending);
+    }
+
+    Stages stages() {
+        return comparison.stages();
+    }
+
+    /** Returns the holds after the edits so far. */
+    Holds holds() {
+        stages().follow();
+        return records.holds(now);
+    }
+
+    /** Returns the roll-outs after the edits so far. */
+    RolloutEdit rollouts() {
+        stages().follow();
+        return new RolloutEdit(records, comparison, now);
     }
 
     Records records() {

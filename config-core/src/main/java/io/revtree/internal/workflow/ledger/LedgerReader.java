@@ -105,6 +105,7 @@ final class LedgerReader {
                     && last.records.equals(records.storedId())
                     && last.head.equals(head.commit().id())
                     && last.report.isComplete()
+                    && last.report.isValidAt(of.clock().instant())
                     && last.isCopy == isCopy) {
                 return last.report;
             }
@@ -112,13 +113,13 @@ final class LedgerReader {
                 records.markAsCopy(repository.now());
             }
             CommitState state = of.compare(records, head).head();
-            LedgerReport report = new LedgerReport(name, records, state, null);
+            LedgerReport report = new LedgerReport(name, records, records.holds(repository.now()), state, null);
             known = new Known(records.storedId(), state.commit().id(), isCopy, report);
             return report;
         } catch (CorruptObjectException e) {
             throw e;
         } catch (ConfigException e) {
-            return new LedgerReport(name, records, null, e.getMessage());
+            return new LedgerReport(name, records, records.holds(repository.now()), null, e.getMessage());
         }
     }
 }

@@ -14,11 +14,14 @@ import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.internal.workflow.rollout.RolloutReport;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.status.Arrival;
 import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Rollouts;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
@@ -46,6 +49,7 @@ final class LedgerReport {
 
     private final String name;
     private final Records records;
+    private final Holds holds;
     private final @Nullable CommitState head;
     private final @Nullable String problem;
     private final Map<BlobId, Progress> progress = new ConcurrentHashMap<>();
@@ -55,22 +59,30 @@ final class LedgerReport {
     private volatile @Nullable Totals totals;
 
     /** The sums over all pending targets. The lists have the first commit that each due or failing target needs. */
-    private record Totals(long targets, long drifted, long oldest, List<Long> due, List<Long> failing) {}
+    private record Totals(
+            long targets,
+            long drifted,
+            long oldest,
+            List<Long> due,
+            List<Long> failing,
+            @Nullable Rollouts rollouts) {}
 
     /** Takes records that are not edited any more, and either their head or the reason why there is none. */
-    LedgerReport(String name, Records records, @Nullable CommitState head, @Nullable String problem) {
-        this(name, records, head, problem, VisibleTargets.ALL);
+    LedgerReport(String name, Records records, Holds holds, @Nullable CommitState head, @Nullable String problem) {
+        this(name, records, holds, head, problem, VisibleTargets.ALL);
     }
 
     private LedgerReport(
             String name,
             Records records,
+            Holds holds,
             @Nullable CommitState head,
             @Nullable String problem,
             VisibleTargets visible) {
         this.visible = visible;
         this.name = name;
         this.records = records;
+        this.holds = holds;
         this.head = head;
         this.problem = problem;
     }
@@ -93,9 +105,23 @@ final class LedgerReport {
                 unused -> new LedgerReport(
                         name,
                         records,
+                        holds,
                         head,
                         problem == null ? null : "it cannot work; an admin sees why",
                         new VisibleTargets(root)));
+    }
+
+    /** Returns whether the passing of time alone has changed no answer. */
+    boolean isValidAt(Instant now) {
+        return holds.isValidAt(now);
+    }
+
+    RolloutConditions conditions() {
+        return new RolloutConditions(name, records, holds);
+    }
+
+    private RolloutReport rollouts() {
+        return new RolloutReport(name, holds, visible.isAll());
     }
 
     /** Returns false if damage may hide targets. */
@@ -119,7 +145,8 @@ final class LedgerReport {
                 visible.isAll() ? whyPaused(name, records) : whyPausedWithoutCounts(),
                 instance,
                 lastSeen,
-                problem(instance == null && !sums.due.isEmpty() ? writeProblem : null));
+                problem(instance == null && !sums.due.isEmpty() ? writeProblem : null),
+                sums.rollouts);
     }
 
     private @Nullable String problem(@Nullable String writeProblem) {
@@ -181,7 +208,8 @@ final class LedgerReport {
                     due.stream()
                             .filter(row -> !row.getError().isEmpty())
                             .map(Pending::getSince)
-                            .toList());
+                            .toList(),
+                    rollouts().status(due));
             totals = known;
         }
         return known;
@@ -285,7 +313,7 @@ final class LedgerReport {
                 isApplied = false;
             }
         }
-        return new Progress(!targets.isEmpty(), isApplied, null, null);
+        return conditions().limit(new Progress(!targets.isEmpty(), isApplied, null, null), at, targets);
     }
 
     List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {
@@ -308,7 +336,8 @@ final class LedgerReport {
         }
         var applied = result != null && result.hasApplied() ? result.getApplied() : null;
         Pending row = Objects.requireNonNullElse(pending, Pending.getDefaultInstance());
-        State state = pending == null ? applied() : state(pending, hasInstance);
+        String held = rollouts().whyHeld(row);
+        State state = pending == null ? applied() : held != null ? State.DUE : state(pending, hasInstance);
         return new TargetStatus(
                 path,
                 state,
@@ -319,7 +348,8 @@ final class LedgerReport {
                 row.getAttempts(),
                 error(path, row, result),
                 state == State.RETRYING ? CommitObject.instant(row.getNextTry()) : null,
-                row.getLastAttempt() == 0 ? null : CommitObject.instant(row.getLastAttempt()));
+                row.getLastAttempt() == 0 ? null : CommitObject.instant(row.getLastAttempt()),
+                held);
     }
 
     /** An error can quote everything that its call was given. */
@@ -394,7 +424,7 @@ final class LedgerReport {
                         + records.header().getPattern());
     }
 
-    private String spelled(String path) {
+    String spelled(String path) {
         ConfigPath parsed = ConfigPath.parse(path);
         return (head == null ? parsed : head.tree().spelled(parsed)).toString();
     }

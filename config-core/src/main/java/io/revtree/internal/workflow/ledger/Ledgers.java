@@ -23,18 +23,21 @@ import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.status.Arrival;
+import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
 import io.revtree.store.BlobId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +110,8 @@ public final class Ledgers implements Reconcilers, Workflow {
     }
 
     /** Checks the description of a reconciler, and creates its records unless they exist. */
-    public Ledger register(String name, String pattern, String branch, Class<? extends Message> type) {
+    public Ledger register(
+            String name, String pattern, String branch, Class<? extends Message> type, RolloutPolicy policy) {
         repository.checkOpen();
         if (!NAME.matcher(name).matches()) {
             throw new InvalidNameException(
@@ -115,11 +119,13 @@ public final class Ledgers implements Reconcilers, Workflow {
                             + " digits, dots, hyphens and underscores, beginning with a letter or a digit");
         }
         TargetPattern targets = TargetPattern.parse(pattern);
-        Tree tree = branches.open(branch).refresh().tree();
+        BranchHead head = branches.open(branch).refresh();
+        Tree tree = head.tree();
         targets.check(tree);
         targets.checkType(tree, type);
         Ledger ledger = ledger(name, targets.toString(), branch);
-        ledger.register();
+        policy.check(targets, ledger.stateOf(head));
+        ledger.register(policy);
         return ledger;
     }
 
@@ -135,6 +141,44 @@ public final class Ledgers implements Reconcilers, Workflow {
                     FaultKind.CONFLICT,
                     "the reconciler " + name + " follows the branch " + own + ", so it never applies a commit on "
                             + branch + "; commit on " + own + ", or confirm by hand");
+        }
+    }
+
+    /** Throws {@link io.revtree.DeadlineException} if the waves of a reconciler cannot confirm the commit of a tree on a head in time. */
+    public void admitDeadline(String name, Duration within, Branch branch, BranchHead head, Tree tree) {
+        boolean unused = reader(name).side().read(records -> {
+            if (records == null || !records.hasWaves()) {
+                return false;
+            }
+            TreeContext types = repository.storedContext(head.commit().schema());
+            Step change = new Step(
+                    new CommitState(repository, head.commit(), branch.treeOf(head, types), head.birth()),
+                    new CommitState(
+                            repository,
+                            head.commit(),
+                            tree.hash().in(types, branch.head().tree()),
+                            head.birth()));
+            long now = repository.now();
+            new RolloutConditions(name, records, records.holds(now))
+                    .admitDeadline(change, within, CommitObject.instant(now));
+            return true;
+        });
+    }
+
+    @Override
+    public void admitMove(Branch branch, ConfigPath from, List<ConfigPath> vacated) {
+        for (String name : names()) {
+            try {
+                Records stored = reader(name).side().read();
+                if (stored != null
+                        && stored.hasWaves()
+                        && stored.header().getBranch().equals(branch.name())) {
+                    LedgerReport report = reader(name).ask((newest, holder) -> newest);
+                    vacated.forEach(place -> report.conditions().admitMove(from, report.spelled(place.toString())));
+                }
+            } catch (CorruptObjectException e) {
+                LOG.debug("The damaged records of the reconciler {} hold no target", name, e);
+            }
         }
     }
 
@@ -348,6 +392,22 @@ public final class Ledgers implements Reconcilers, Workflow {
                                     .setCountsAsRemoval(row.getCountsAsRemoval() && pause != Header.Pause.REMOVALS)));
             records.header().clearPause().clearPausedBy();
         });
+    }
+
+    @Override
+    public void passWave(String name, long rollout, int wave) {
+        new RolloutSteering(toEdit(name)).pass(rollout, wave);
+    }
+
+    @Override
+    public void stopRollouts(String name, String author) {
+        CommitInfo.checkAuthor(author);
+        new RolloutSteering(toEdit(name)).stop(author);
+    }
+
+    @Override
+    public FreedTargets free(String name, String path) {
+        return new RolloutSteering(toEdit(name)).free(path);
     }
 
     @Override

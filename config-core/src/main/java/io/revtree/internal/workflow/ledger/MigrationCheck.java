@@ -80,6 +80,13 @@ record MigrationCheck(
                     "the migration takes away the targets of the reconciler " + name + ", " + pattern
                             + "; stop it, and delete its records with revtree reconcile --forget " + name);
         }
+        if (records.header().getStaging().getRolloutsCount() > 0) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "the reconciler " + name
+                            + " has an open roll-out, whose later waves would get other states than it has tried; wait for its end, which revtree rollout "
+                            + name + " shows");
+        }
         if (records.header().getPause() == Header.Pause.NONE && changesInput(pattern, records)) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,

@@ -9,13 +9,24 @@ import org.jspecify.annotations.Nullable;
  * @param isApplied whether there is one, and each has applied the commit or a later state
  * @param failedTarget one that has failed permanently instead, in a call for the commit or a later one; null for none
  * @param error the last error of that target
+ * @param isHalted whether that target has halted a roll-out instead, whose reason the error is
  */
 public record Progress(
         boolean madeAnyDue,
         boolean isApplied,
         @Nullable String failedTarget,
-        @Nullable String error) {
+        @Nullable String error,
+        boolean isHalted) {
 
     /** The answer of a reconciler that cannot tell, which leaves the commit to its deadline. */
     static final Progress UNKNOWN = new Progress(false, false, null, null);
+
+    public Progress(boolean madeAnyDue, boolean isApplied, @Nullable String failedTarget, @Nullable String error) {
+        this(madeAnyDue, isApplied, failedTarget, error, false);
+    }
+
+    /** Returns this progress for a commit that still waits for something. */
+    Progress unapplied() {
+        return new Progress(madeAnyDue, false, failedTarget, error, isHalted);
+    }
 }

@@ -1,20 +1,28 @@
 package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.branch.SideTable;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.internal.workflow.rollout.Roster;
 import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Member;
+import io.revtree.ledger.LedgerProtos.OpenRollout;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
+import io.revtree.ledger.LedgerProtos.Policy;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
+import io.revtree.ledger.LedgerProtos.Stage;
 import io.revtree.store.BlobId;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -50,6 +58,12 @@ final class Records {
     private final SideTable<Pending> pending;
     private final SideTable<Reader> readers;
 
+    private final SideTable<Member> members;
+    private final Roster roster;
+
+    /** The targets whose stages may be out of date. */
+    private Set<String> edited = new LinkedHashSet<>();
+
     private boolean savesCursor;
 
     Records(Tree tree) {
@@ -59,6 +73,8 @@ final class Records {
         this.results = new SideTable<>(tree, Header.RESULTS_FIELD_NUMBER, Result.class);
         this.pending = new SideTable<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
         this.readers = new SideTable<>(tree, Header.READERS_FIELD_NUMBER, Reader.class);
+        this.members = new SideTable<>(tree, Header.MEMBERS_FIELD_NUMBER, Member.class);
+        this.roster = new Roster(header, members, Records::key);
     }
 
     Header.Builder header() {
@@ -95,7 +111,10 @@ final class Records {
                 && stored.getCursor().getSchema().equals(header.getCursor().getSchema())) {
             other.setCursor(stored.getCursor());
         }
-        return results.isEdited() || pending.isEdited() || !other.build().equals(stored);
+        return results.isEdited()
+                || pending.isEdited()
+                || members.isEdited()
+                || !other.build().equals(stored);
     }
 
     /** Returns the side tree with the edits. */
@@ -105,7 +124,7 @@ final class Records {
         }
         Header next = header.build();
         Node root = next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray());
-        return readers.writeTo(pending.writeTo(results.writeTo(tree.withRoot(root))));
+        return members.writeTo(readers.writeTo(pending.writeTo(results.writeTo(tree.withRoot(root)))));
     }
 
     // Keys
@@ -297,6 +316,10 @@ final class Records {
                                 .setAdded(renumbered.applyAsLong(added(row)))
                                 .clearRefusedBefore()
                                 .clearTakeBack()));
+        pending()
+                .filter(Pending::hasStage)
+                .forEach(row -> putStage(row, row.getStage().toBuilder().clearGiven()));
+        roster.rollouts().forEach(OpenRollout.Builder::clearSequence);
         readers.all()
                 .forEach(row -> readers.putUnchecked(
                         row.getKey(),
@@ -309,6 +332,7 @@ final class Records {
     /** Pauses the reconciler and makes all targets due, since these records do not tell what the devices have. */
     void markAsCopy(long now) {
         header.setPause(Header.Pause.COPY).clearPausedBy();
+        roster.rollouts().forEach(roster::end);
         Stream.concat(pending().map(Records::path), results().map(Records::path))
                 .forEach(path -> {
                     Pending old = pending(path);
@@ -342,6 +366,16 @@ final class Records {
     void putPending(String path, Pending.@Nullable Builder state) {
         String key = key(path);
         Pending old = pending.get(key);
+        if (hasWaves()) {
+            edited.add(path);
+            Stream.ofNullable(old)
+                    .flatMap(was -> Stream.of(was.getMovedFrom(), was.getMovedTo()))
+                    .filter(other -> !other.isEmpty())
+                    .forEach(edited::add);
+            if (state != null) {
+                state.setStage(state.getStage());
+            }
+        }
         Pending row = state == null
                 ? null
                 : state.setKey(key)
@@ -352,6 +386,7 @@ final class Records {
         header.setRemovals(header.getRemovals() + difference(old, row, Pending::getCountsAsRemoval));
         header.setUrgent(header.getUrgent() + difference(old, row, Records::isUrgent));
         pending.putUnchecked(key, row);
+        roster.follow(path, old, row);
     }
 
     /** Returns whether no brake holds a target. Its removal by any other commit than the one that rolls back is held as ever. */
@@ -385,7 +420,58 @@ final class Records {
                 .toList();
     }
 
+    // Roll-outs
+
+    boolean hasWaves() {
+        return header.hasStaging();
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
+    Holds holds(long now) {
+        return new Holds(header.getStaging(), CommitObject.instant(now));
+    }
+
+    /** Sets the policy; null removes it with all roll-outs. */
+    void setPolicy(@Nullable Policy policy) {
+        boolean hadWaves = hasWaves();
+        if (policy == null) {
+            roster.rollouts().forEach(roster::end);
+            header.clearStaging();
+        } else {
+            header.getStagingBuilder().setPolicy(policy);
+        }
+        if (hadWaves != hasWaves()) {
+            pending().forEach(row -> putPending(path(row), row.toBuilder().clearStage()));
+        }
+    }
+
+    /** Gives the present record of a pending target a stage that is up to date. */
+    void putStage(Pending old, Stage.Builder stage) {
+        Stage next = stage.build();
+        if (!next.equals(old.getStage())) {
+            Pending row = old.toBuilder().setStage(next).build();
+            pending.putUnchecked(row.getKey(), row);
+            roster.follow(path(row), old, row);
+        }
+    }
+
+    /** Returns the targets that {@link #putPending} has edited since the last call, with their partners in moves; none without waves. */
+    Set<String> takeEdited() {
+        Set<String> taken = edited;
+        edited = new LinkedHashSet<>();
+        return taken;
+    }
+
     // The index of readers
+
+    /** Returns the sequence after that of the first commit at which a target made a read; 0 if it is unknown. */
+    long readFrom(String read, String path) {
+        Reader entry = readers.get(read + BEFORE_TARGET + key(path));
+        return entry == null ? 0 : entry.getFrom();
+    }
 
     /** Returns the different recorded reads whose texts begin with a prefix. Their readers are not visited. */
     Stream<Read> reads(String prefix) {

@@ -30,6 +30,8 @@ final class Resealer {
     /** The digest of a state that no rewrite has converted. Its own digest could be that of other values now. */
     private static final ByteString OF_OTHER_ERA = ByteString.copyFromUtf8("~");
 
+    static final String REMOVED_TEXT = "the text was removed, because secrets have been marked since";
+
     private final Repository repository;
     private final Timeline timeline;
 
@@ -62,7 +64,7 @@ final class Resealer {
         }
     }
 
-    private ByteString translated(
+    ByteString translated(
             ByteString old, ConfigPath place, Function<CommitState, ByteString> digests, long sequence, int era) {
         ByteString digest = old;
         int reached = era;
@@ -142,18 +144,22 @@ final class Resealer {
 
     /** Returns an error of a call under a schema as it may be recorded. It can quote a value that has become a secret since. */
     String error(String text, BlobId schema) {
-        BlobId now = timeline.head().commit().schema();
-        Set<String> secrets = repository.schemas().read(now).secretFields();
+        return marksSecrets(schema) ? REMOVED_TEXT + "; retry the target to see a new one" : text;
+    }
+
+    /** Returns whether the head has secrets that an earlier schema lacks, so that the caller must remove its texts from that time. */
+    boolean marksSecrets(BlobId schema) {
+        Set<String> secrets = timeline.head().schema().secretFields();
         try {
             if (secrets.isEmpty()
                     || repository.schemas().read(schema).secretFields().containsAll(secrets)) {
-                return text;
+                return false;
             }
         } catch (CorruptObjectException e) {
             // The older schema was collected.
         }
         hasSealed = true;
-        return "the text was removed, because secrets have been marked since; retry the target to see a new one";
+        return true;
     }
 
     /** Returns whether a copy or an error was replaced, so that the history of the side branch has texts that should go. */

@@ -164,7 +164,9 @@ final class Timeline {
         return after == null || before == null ? null : new Step(before, after);
     }
 
-    private @Nullable CommitState at(long sequence) {
+    /** Returns the state of a commit; null if it was pruned. */
+    @Nullable
+    CommitState at(long sequence) {
         if (states.size() >= STATES_KEPT_MAX) {
             states.clear();
         }

@@ -1,0 +1,113 @@
+package io.revtree.internal.workflow.ledger;
+
+import io.revtree.ConfigPath;
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.tree.walk.Moves;
+import io.revtree.internal.workflow.rollout.CallWindow;
+import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.internal.workflow.rollout.RolloutReport;
+import io.revtree.internal.workflow.rollout.Roster;
+import io.revtree.internal.workflow.rollout.WavePlan;
+import io.revtree.internal.workflow.rollout.WavePlan.Kind;
+import io.revtree.internal.workflow.rollout.WavePlan.Unit;
+import io.revtree.internal.workflow.rollout.WaveSizes;
+import io.revtree.ledger.LedgerProtos.Member;
+import io.revtree.ledger.LedgerProtos.OpenRollout;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Policy;
+import io.revtree.status.Deadline;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The conditions that the waves of a reconciler set for moves and for commits with a deadline. Thread-safe.
+ *
+ * @param name that of the reconciler
+ */
+record RolloutConditions(String name, Records records, Holds holds) {
+
+    /** Refuses to move a held target, whose new path would have to share its wave. The records must be at the head. */
+    void admitMove(ConfigPath from, String vacated) {
+        if (records.targetsAt(vacated, "", true, Long.MAX_VALUE).stream()
+                .anyMatch(path -> holds.of(Objects.requireNonNull(records.pending(path))) != null)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    from + " cannot be moved while the reconciler " + name
+                            + " holds a target that would move; wait for its wave, or free it with revtree rollout "
+                            + name + " now PATH");
+        }
+    }
+
+    /** Refuses a deadline that a change would miss even if its calls and checks took no time, and no other roll-out were in its way. */
+    void admitDeadline(Step change, Duration within, Instant now) {
+        Policy policy = holds.staging().getPolicy();
+        CallWindow window = CallWindow.parse(policy.getWindow());
+        Set<String> targets = change.madeDue(records, reader -> reader.getUntil() == 0);
+        int waves = waves(change, targets, policy);
+        Instant end = targets.isEmpty() ? now : window.nextOpen(now);
+        for (int i = 0; i < waves; i++) {
+            end = window.nextOpen(end).plus(policy.getSoak(), ChronoUnit.MICROS);
+        }
+        Duration needed = Duration.between(now, end);
+        if (needed.compareTo(within) >= 0) {
+            throw new DeadlineException(
+                    FaultKind.INVALID,
+                    "the reconciler " + name + " cannot confirm this commit within " + Deadline.text(within)
+                            + ": it needs more than " + Deadline.text(needed)
+                            + " for its waves, with a soak of " + RolloutReport.time(policy.getSoak())
+                            + (policy.getWindow().isEmpty() ? "" : " and the window '" + policy.getWindow() + "'")
+                            + (needed.compareTo(Deadline.LONGEST) < 0
+                                    ? "; give a longer deadline"
+                                    : "; commit without a deadline, or when it needs less than 24h"));
+        }
+    }
+
+    private int waves(Step change, Set<String> targets, Policy policy) {
+        WaveField field = new WaveField(
+                policy.getWaveBy(), TargetPattern.parse(records.header().getPattern()), change.after());
+        Map<ConfigPath, ConfigPath> moves = targets.stream().anyMatch(change::removes)
+                ? Moves.between(
+                        change.after().schema(),
+                        change.before().tree(),
+                        change.after().tree())
+                : Map.of();
+        List<Unit> units = targets.stream()
+                .filter(path -> Objects.requireNonNullElse(records.pending(path), Pending.getDefaultInstance())
+                        .getError()
+                        .isEmpty())
+                .map(path -> Moves.follow(moves, ConfigPath.parse(path)).toString())
+                .distinct()
+                .map(path -> new Unit(List.of(path), field.of(path, records), Kind.UPDATE, 0))
+                .toList();
+        return WavePlan.of(new WaveSizes(policy.getWaves()), units).size();
+    }
+
+    /** Returns the progress of a commit, given its targets and the progress of their calls. */
+    Progress limit(Progress calls, long sequence, Set<String> targets) {
+        boolean isApplied = calls.isApplied();
+        for (OpenRollout rollout : holds.staging().getRolloutsList()) {
+            boolean isHalted = !rollout.getHalt().isEmpty();
+            boolean canDecide = sequence <= rollout.getSequence();
+            for (Iterator<String> paths = targets.iterator();
+                    canDecide && (isApplied || isHalted) && paths.hasNext(); ) {
+                Member member = records.roster().member(rollout.getNumber(), paths.next());
+                if (member != null && member.getSince() <= sequence && member.getWave() >= rollout.getWave()) {
+                    if (isHalted && member.getFailed()) {
+                        String error = rollout.getCheckError().isEmpty() ? "" : ": " + rollout.getCheckError();
+                        return new Progress(true, false, Roster.path(member), rollout.getHalt() + error, true);
+                    }
+                    isApplied = false;
+                }
+            }
+        }
+        return isApplied ? calls : calls.unapplied();
+    }
+}

@@ -1,0 +1,183 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.InvalidPathException;
+import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.internal.workflow.rollout.Roster;
+import io.revtree.internal.workflow.rollout.WavePlan;
+import io.revtree.internal.workflow.rollout.WavePlan.Kind;
+import io.revtree.internal.workflow.rollout.WavePlan.Unit;
+import io.revtree.internal.workflow.rollout.WaveSizes;
+import io.revtree.ledger.LedgerProtos.Member;
+import io.revtree.ledger.LedgerProtos.OpenRollout;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Staging;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The beginning of a roll-out: the choice of its targets, and their waves. For one use by one thread. */
+final class RolloutStart {
+
+    /** Most open roll-outs, whose numbers each transaction writes. Further targets stay queued. */
+    private static final int ROLLOUTS_MAX = 100;
+
+    private static final int VALUE_CHARS_MAX = 40;
+
+    private final Records records;
+    private final Roster roster;
+    private final Staging.Builder staging;
+    private final Stages stages;
+    private final CommitState head;
+    private final List<OpenRollout.Builder> halted;
+    private int position;
+
+    RolloutStart(Records records, Stages stages, CommitState head) {
+        this.records = records;
+        this.roster = records.roster();
+        this.staging = records.header().getStagingBuilder();
+        this.stages = stages;
+        this.head = head;
+        this.halted = roster.rollouts().stream().filter(Holds::isHalted).toList();
+    }
+
+    /** Begins a roll-out, if one may begin and finds a target; returns it, or null. */
+    OpenRollout.@Nullable Builder run(long now) {
+        List<List<String>> taken = mayBegin() ? take() : List.of();
+        if (taken.isEmpty()) {
+            return null;
+        }
+        OpenRollout.Builder rollout = staging.setCount(staging.getCount() + 1)
+                .addRolloutsBuilder()
+                .setNumber(staging.getCount())
+                .setCommit(RecordIds.bytes(head.commit().id()))
+                .setSequence(head.commit().sequence())
+                .setBegan(now);
+        WaveField field = field(rollout);
+        Map<Boolean, List<List<String>>> byFailure =
+                taken.stream().collect(Collectors.partitioningBy(this::wasFailing));
+        List<Unit> units = byFailure.getOrDefault(false, List.of()).stream()
+                .map(paths -> unit(paths, field))
+                .toList();
+        for (List<Unit> wave : WavePlan.of(new WaveSizes(staging.getPolicy().getWaves()), units)) {
+            int index = rollout.getWavesCount();
+            boolean fits = index < WaveSizes.WAVES_MAX;
+            if (fits) {
+                rollout.addWavesBuilder()
+                        .setPlanned(wave.size())
+                        .setValue(shortened(wave.get(0).value().text()));
+            }
+            wave.forEach(unit -> add(rollout, unit.paths(), index, fits));
+        }
+        byFailure.getOrDefault(true, List.of()).forEach(paths -> add(rollout, paths, rollout.getWavesCount(), true));
+        return rollout;
+    }
+
+    private boolean mayBegin() {
+        return staging.getRolloutsCount() < ROLLOUTS_MAX
+                && roster.rollouts().stream().allMatch(rollout -> rollout.getWave() > 0 || Holds.isHalted(rollout))
+                && (halted.isEmpty() || halted.get(0).getNumber() != staging.getSearched());
+    }
+
+    /**
+     * Returns the queued targets, with those of a move together. Of several halted roll-outs the newest limits them, or each commit of a
+     * bad correction would find a new canary among the targets of an older one.
+     */
+    private List<List<String>> take() {
+        List<List<String>> taken = new ArrayList<>();
+        Set<String> connected = new HashSet<>();
+        roster.members(Roster.QUEUE).map(Roster::path).forEach(path -> {
+            List<Pending> unit = connected.contains(path) ? List.of() : Handovers.connected(records, path);
+            List<String> paths = unit.stream().map(Records::path).toList();
+            paths.stream().skip(1).forEach(connected::add);
+            if (unit.stream().allMatch(Roster::isQueued)
+                    && paths.stream()
+                            .anyMatch(each -> halted.isEmpty()
+                                    || roster.member(halted.get(0).getNumber(), each) != null)) {
+                taken.add(paths);
+            }
+        });
+        staging.setSearched(halted.isEmpty() ? 0 : halted.get(0).getNumber());
+        return taken;
+    }
+
+    /** A field that the schema has lost stops the roll-out. An exception would stop rollbacks too. */
+    private WaveField field(OpenRollout.Builder rollout) {
+        TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
+        try {
+            return new WaveField(staging.getPolicy().getWaveBy(), pattern, head);
+        } catch (InvalidPathException e) {
+            rollout.setStop("its waves are not in the order of --wave-by: " + e.getMessage());
+            return new WaveField("", pattern, head);
+        }
+    }
+
+    /** The cause of a halt counts all the same, since it has to prove the correction. */
+    private boolean wasFailing(List<String> paths) {
+        return paths.stream().anyMatch(path -> !row(path).getError().isEmpty())
+                && paths.stream().noneMatch(this::isCause);
+    }
+
+    private boolean isCause(String path) {
+        return halted.stream().anyMatch(rollout -> {
+            Member member = roster.member(rollout.getNumber(), path);
+            return member != null && member.getFailed() && member.getWave() == rollout.getWave();
+        });
+    }
+
+    private Unit unit(List<String> paths, WaveField field) {
+        String path = paths.stream()
+                .filter(each -> !row(each).getRemoved())
+                .findFirst()
+                .orElse(paths.get(0));
+        Pending row = row(path);
+        Kind kind = switch (Agenda.kind(row)) {
+            case REMOVAL -> Kind.REMOVAL;
+            case ADDITION -> Kind.ADDITION;
+            case ARRIVAL, UPDATE ->
+                row.getUncertain() && head.isSameFor(path, records.result(path)) ? Kind.REPETITION : Kind.UPDATE;
+        };
+        return new Unit(paths, field.of(path, records), kind, row.getSince());
+    }
+
+    /** @param calls false for targets that only wait for the end of the roll-out, as changed ones do */
+    private void add(OpenRollout.Builder rollout, List<String> paths, int wave, boolean calls) {
+        for (String path : paths) {
+            Pending row = row(path);
+            boolean counts = wave < rollout.getWavesCount() && (paths.size() == 1 || !row.getRemoved());
+            roster.put(
+                    rollout,
+                    path,
+                    Member.newBuilder()
+                            .setWave(wave)
+                            .setPosition(position)
+                            .setSince(row.getSince())
+                            .setCounts(counts));
+            records.putStage(
+                    row,
+                    row.getStage().toBuilder()
+                            .setRollout(rollout.getNumber())
+                            .setWave(wave)
+                            .setAwaited(counts)
+                            .setState(calls ? stages.fingerprint(head, path) : ByteString.EMPTY)
+                            .setChanged(!calls));
+        }
+        position++;
+    }
+
+    private Pending row(String path) {
+        return Objects.requireNonNull(records.pending(path));
+    }
+
+    private static String shortened(String value) {
+        return value.codePointCount(0, value.length()) <= VALUE_CHARS_MAX
+                ? value
+                : value.substring(0, value.offsetByCodePoints(0, VALUE_CHARS_MAX)) + "…";
+    }
+}

@@ -1,0 +1,13 @@
+package io.revtree.status;
+
+import io.revtree.CommitId;
+import java.util.List;
+
+/**
+ * The targets that an admin has freed from their waves. Immutable.
+ *
+ * @param freed the number of targets that were held
+ * @param commits the held commits that these targets get, the newest first
+ * @param isComplete false if older commits may come along too, which are too many to list or were pruned
+ */
+public record FreedTargets(long freed, List<CommitId> commits, boolean isComplete) {}
