@@ -49,6 +49,7 @@ import io.revtree.cli.refs.TagCommand;
 import io.revtree.cli.status.PauseCommand;
 import io.revtree.cli.status.ResumeCommand;
 import io.revtree.cli.status.RetryCommand;
+import io.revtree.cli.status.RolloutCommand;
 import io.revtree.cli.status.StatusCommand;
 import io.revtree.cli.write.AddCommand;
 import io.revtree.cli.write.CherryPickCommand;
@@ -124,7 +125,8 @@ final class Commands {
                     .with("status", StatusCommand.class)
                     .with("retry", RetryCommand.class)
                     .with("pause", PauseCommand.class)
-                    .with("resume", ResumeCommand.class),
+                    .with("resume", ResumeCommand.class)
+                    .with("rollout", RolloutCommand.class),
             new Group("Secrets")
                     .with("keygen", KeygenCommand.class)
                     .with("seal", SealCommand.class)

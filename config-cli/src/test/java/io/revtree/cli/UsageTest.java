@@ -66,6 +66,7 @@ class UsageTest {
                 "retry",
                 "pause",
                 "resume",
+                "rollout",
                 "login",
                 "logout",
                 "access",

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.revtree.ConfigRoot;
 import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Rollouts;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -97,7 +98,36 @@ public final class ReconcilerMetrics implements AutoCloseable {
                 gauge(name, "due", null, "Due targets, including running and failing ones", ReconcilerStatus::due),
                 gauge(name, "failing", null, "Due targets whose last call failed", ReconcilerStatus::failing),
                 gauge(name, "drifted", null, "Targets with reported drift", ReconcilerStatus::drifted),
-                gauge(name, "oldest.due", "seconds", "How long the oldest due target has waited, or 0", this::age),
+                gauge(
+                        name,
+                        "oldest.due",
+                        "seconds",
+                        "How long the oldest due target has waited, or 0",
+                        status -> age(status.oldestDue())),
+                gauge(
+                        name,
+                        "rollouts",
+                        null,
+                        "Open roll-outs",
+                        ofRollouts(all -> all.open().size())),
+                gauge(
+                        name,
+                        "halted",
+                        null,
+                        "1 if a roll-out is halted, or a rollback is held",
+                        ofRollouts(all -> isSet(all.halted()))),
+                gauge(
+                        name,
+                        "held",
+                        null,
+                        "Due targets that a roll-out or the window holds",
+                        ofRollouts(Rollouts::held)),
+                gauge(
+                        name,
+                        "oldest.held",
+                        "seconds",
+                        "How long the oldest held target has been due, or 0",
+                        ofRollouts(all -> age(all.oldestHeld()))),
                 gauge(
                         name,
                         "paused",
@@ -131,8 +161,11 @@ public final class ReconcilerMetrics implements AutoCloseable {
                 .register(registry);
     }
 
-    private double age(ReconcilerStatus status) {
-        Instant since = status.oldestDue();
+    private static ToDoubleFunction<ReconcilerStatus> ofRollouts(ToDoubleFunction<Rollouts> value) {
+        return status -> status.rollouts() == null ? 0 : value.applyAsDouble(status.rollouts());
+    }
+
+    private double age(@Nullable Instant since) {
         // The time may come from the clock of another machine, which can be ahead.
         return since == null ? 0 : Math.max(0, registry.config().clock().wallTime() - since.toEpochMilli()) / 1000.0;
     }

@@ -5,12 +5,15 @@ import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.Reconciler.OnDrift;
+import io.revtree.reconciler.WaveCheck;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -118,13 +121,15 @@ record DeclaredReconciler(
     }
 
     /** Checks the settings, and returns the action that starts an instance. */
-    Supplier<Reconciler> prepare(ConfigRoot root) {
-        return prepare(Reconciler.builder(root, name, pattern, driver.nodeType()));
+    Supplier<Reconciler> prepare(ConfigRoot root, Function<String, WaveCheck> waveChecks) {
+        return prepare(Reconciler.builder(root, name, pattern, driver.nodeType()), waveChecks);
     }
 
-    private <M extends Message> Supplier<Reconciler> prepare(Reconciler.Builder<M> builder) {
+    private <M extends Message> Supplier<Reconciler> prepare(
+            Reconciler.Builder<M> builder, Function<String, WaveCheck> waveChecks) {
         try {
             properties.applyTo(builder);
+            Optional.ofNullable(properties.check()).map(waveChecks).ifPresent(builder::check);
             TargetMethod<ConfigDriftCheck> check = driftCheck;
             if (check != null) {
                 ReconcilerProperties.Drift drift =

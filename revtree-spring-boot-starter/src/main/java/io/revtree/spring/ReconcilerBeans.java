@@ -1,5 +1,6 @@
 package io.revtree.spring;
 
+import io.revtree.reconciler.WaveCheck;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -62,6 +63,16 @@ final class ReconcilerBeans implements BeanPostProcessor {
         }
         isComplete = true;
         return new Methods(methods(ConfigReconciler.class, void.class), methods(ConfigDriftCheck.class, String.class));
+    }
+
+    /** Returns the bean that a property names as the check of waves. */
+    WaveCheck waveCheck(String name) {
+        if (!beans.containsBean(name) || !beans.isTypeMatch(name, WaveCheck.class)) {
+            throw new IllegalArgumentException(
+                    "the check '" + name + "' is not a bean of the type WaveCheck; those are "
+                            + List.of(beans.getBeanNamesForType(WaveCheck.class)));
+        }
+        return beans.getBean(name, WaveCheck.class);
     }
 
     private <A extends Annotation> List<TargetMethod<A>> methods(Class<A> kind, Class<?> result) {

@@ -73,7 +73,7 @@ final class ReconcilerLifecycle implements SmartInitializingSingleton, SmartLife
         Map<String, Supplier<Reconciler>> prepared = new LinkedHashMap<>();
         for (DeclaredReconciler reconciler : declared) {
             if (reconciler.properties().enabled()) {
-                prepared.put(reconciler.name(), reconciler.prepare(root.getObject()));
+                prepared.put(reconciler.name(), reconciler.prepare(root.getObject(), methods::waveCheck));
             }
         }
         try {

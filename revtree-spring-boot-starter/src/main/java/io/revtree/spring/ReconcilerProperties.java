@@ -3,8 +3,10 @@ package io.revtree.spring;
 import io.revtree.reconciler.Reconciler;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
 
@@ -24,6 +26,13 @@ import org.springframework.boot.convert.DurationUnit;
  * @param sealed whether calls get secrets as sealed texts
  * @param collectGarbage whether the reconciler collects the garbage of the store hourly
  * @param drift settings of the method with ConfigDriftCheck
+ * @param waves cumulative sizes of the waves of a roll-out, such as 1,10%,100%, or none; by default the stored policy holds
+ * @param waveBy field by which the targets of a roll-out are ordered
+ * @param soak time for which a wave waits after its targets are applied; 0s by default
+ * @param check name of the bean of the type WaveCheck that must pass each wave
+ * @param tolerate number of targets that may fail without halting their roll-out; 0 by default
+ * @param waveTimeout time for the calls of a wave, and again for its check; 10m by default
+ * @param window hours in which calls begin, such as Sat 02:00-04:00 Europe/Lisbon; by default all
  */
 public record ReconcilerProperties(
         @DefaultValue("true") boolean enabled,
@@ -37,10 +46,72 @@ public record ReconcilerProperties(
         @DefaultValue("false") boolean allowMassRemoval,
         @DefaultValue("false") boolean sealed,
         @DefaultValue("true") boolean collectGarbage,
-        @Nullable Drift drift) {
+        @Nullable Drift drift,
+        @Nullable List<String> waves,
+        @Nullable String waveBy,
+        @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration soak,
+        @Nullable String check,
+        @Nullable Long tolerate,
+        @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration waveTimeout,
+        @Nullable String window) {
 
     static final ReconcilerProperties DEFAULTS =
             new ReconcilerProperties(true, null, null, null, null, null, null, null, false, false, true, null);
+
+    /** Creates the properties as Spring binds them. */
+    @ConstructorBinding
+    public ReconcilerProperties {}
+
+    /**
+     * Creates properties without those of roll-outs.
+     *
+     * @param enabled see {@link #enabled()}
+     * @param branch see {@link #branch()}
+     * @param instance see {@link #instance()}
+     * @param concurrency see {@link #concurrency()}
+     * @param timeout see {@link #timeout()}
+     * @param backoff see {@link #backoff()}
+     * @param callsPerSecond see {@link #callsPerSecond()}
+     * @param pauseAfterFailures see {@link #pauseAfterFailures()}
+     * @param allowMassRemoval see {@link #allowMassRemoval()}
+     * @param sealed see {@link #sealed()}
+     * @param collectGarbage see {@link #collectGarbage()}
+     * @param drift see {@link #drift()}
+     */
+    public ReconcilerProperties(
+            boolean enabled,
+            @Nullable String branch,
+            @Nullable String instance,
+            @Nullable Integer concurrency,
+            @Nullable Duration timeout,
+            @Nullable Backoff backoff,
+            @Nullable Double callsPerSecond,
+            @Nullable Long pauseAfterFailures,
+            boolean allowMassRemoval,
+            boolean sealed,
+            boolean collectGarbage,
+            @Nullable Drift drift) {
+        this(
+                enabled,
+                branch,
+                instance,
+                concurrency,
+                timeout,
+                backoff,
+                callsPerSecond,
+                pauseAfterFailures,
+                allowMassRemoval,
+                sealed,
+                collectGarbage,
+                drift,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
+    }
 
     /**
      * The pause after a failure, which doubles with each attempt.
@@ -70,7 +141,7 @@ public record ReconcilerProperties(
         static final Drift DEFAULTS = new Drift(Duration.ofMinutes(10), false);
     }
 
-    /** Gives a builder all settings but those of drift. */
+    /** Gives a builder all settings but those of drift and the check. */
     void applyTo(Reconciler.Builder<?> builder) {
         builder.allowMassRemoval(allowMassRemoval).sealed(sealed).collectGarbage(collectGarbage);
         Optional.ofNullable(branch).ifPresent(builder::branch);
@@ -80,5 +151,11 @@ public record ReconcilerProperties(
         Optional.ofNullable(backoff).ifPresent(pause -> builder.backoff(pause.first(), pause.max()));
         Optional.ofNullable(callsPerSecond).ifPresent(builder::callsPerSecond);
         Optional.ofNullable(pauseAfterFailures).ifPresent(builder::pauseAfterFailures);
+        Optional.ofNullable(waves).ifPresent(sizes -> builder.waves(String.join(",", sizes)));
+        Optional.ofNullable(waveBy).ifPresent(builder::waveBy);
+        Optional.ofNullable(soak).ifPresent(builder::soak);
+        Optional.ofNullable(tolerate).ifPresent(builder::tolerate);
+        Optional.ofNullable(waveTimeout).ifPresent(builder::waveTimeout);
+        Optional.ofNullable(window).ifPresent(builder::window);
     }
 }

@@ -42,7 +42,8 @@ public final class RetryCommand extends ReconcilerCommand {
                 note("no target has failed or drifted");
                 return;
             }
-            note(Text.count(count, "target is", "targets are") + " due at once");
+            note(Text.count(count, "target is", "targets are")
+                    + (status.rollouts() == null ? " due at once" : " due; waves and the window still apply"));
             noteIfStopped(status);
         }
     }

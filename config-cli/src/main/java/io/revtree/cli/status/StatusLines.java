@@ -8,6 +8,7 @@ import io.revtree.service.text.Text;
 import io.revtree.status.Arrival;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
+import io.revtree.status.Rollouts;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
@@ -67,9 +68,11 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
 
     private void printHead(ReconcilerStatus status) {
         Style style = out.style();
+        Rollouts rollouts = status.rollouts();
         out.line(style.heading(status.name()) + ": " + status.applied() + " of " + status.targets() + " applied"
                 + (status.due() == 0 ? "" : ", " + status.due() + " due")
                 + (status.failing() == 0 ? "" : " (" + style.removed(status.failing() + " failing") + ")")
+                + (rollouts == null || rollouts.held() == 0 ? "" : ", " + rollouts.held() + " of them held")
                 + (status.drifted() == 0 ? "" : ", " + style.removed(status.drifted() + " drifted"))
                 + (status.oldestDue() == null ? "" : "; the oldest became due " + style.moment(status.oldestDue())));
         if (!status.pattern().isEmpty()) { // damaged records have none
@@ -86,6 +89,9 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
         }
         if (status.problem() != null) {
             out.line("  " + style.conflict("PROBLEM") + ": " + Text.plain(status.problem()));
+        }
+        if (rollouts != null) {
+            new RolloutLines(rollouts, out).printSummary();
         }
     }
 
@@ -115,20 +121,23 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
         out.line("  " + style.place(target.path()) + ": "
                 + target.state().name().toLowerCase(Locale.ROOT)
                 + (target.isRemoved() ? ", removed from the tree" : "")
+                + (target.held() == null ? "" : ", " + Text.plain(target.held()))
                 + (target.attempts() == 0 ? "" : ", " + Text.count(target.attempts(), "attempt", "attempts"))
                 + (target.nextTry() == null ? "" : ", next try " + style.moment(target.nextTry())));
-        List<String> lines = target.error() == null
-                ? List.of()
-                : target.error()
-                        .lines()
-                        .map(line -> Text.plain(line).stripTrailing())
-                        .filter(line -> !line.isEmpty())
-                        .toList();
+        List<String> lines = linesOf(target.error());
         lines.stream().limit(errorLinesMax).forEach(line -> out.line("    | " + line));
         if (lines.size() > errorLinesMax) {
             out.line("    and " + Text.count(lines.size() - errorLinesMax, "more line", "more lines")
                     + "; --pending shows all");
         }
+    }
+
+    static List<String> linesOf(@Nullable String error) {
+        return Stream.ofNullable(error)
+                .flatMap(String::lines)
+                .map(line -> Text.plain(line).stripTrailing())
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     /** Returns the targets that are not applied. A page is read when the stream reaches it. */

@@ -13,7 +13,9 @@ import io.revtree.service.operation.ReconcilerOperations.PauseReconciler;
 import io.revtree.service.operation.ReconcilerOperations.ResumeReconciler;
 import io.revtree.service.operation.ReconcilerOperations.RetryTargets;
 import io.revtree.service.operation.ReconcilerOperations.TargetDetails;
+import io.revtree.service.operation.RolloutOperations;
 import io.revtree.status.Arrival;
+import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
@@ -105,6 +107,21 @@ record RemoteReconcilers(Connection connection) implements Reconcilers {
     @Override
     public void resume(String name) {
         connection.call(new ResumeReconciler(checked(name)));
+    }
+
+    @Override
+    public void passWave(String name, long rollout, int wave) {
+        connection.call(new RolloutOperations.PassWave(checked(name), rollout, wave));
+    }
+
+    @Override
+    public void stopRollouts(String name, String author) {
+        connection.call(new RolloutOperations.StopRollouts(checked(name)));
+    }
+
+    @Override
+    public FreedTargets free(String name, String path) {
+        return connection.call(new RolloutOperations.FreeTargets(checked(name), path));
     }
 
     @Override

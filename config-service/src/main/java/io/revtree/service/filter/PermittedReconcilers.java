@@ -6,6 +6,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import io.revtree.service.access.Permit;
 import io.revtree.status.Arrival;
+import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
@@ -107,6 +108,24 @@ public final class PermittedReconcilers implements Reconcilers {
     public void resume(String name) {
         permit.requireAdmin("resume a reconciler");
         readable.resume(name);
+    }
+
+    @Override
+    public void passWave(String name, long rollout, int wave) {
+        permit.requireAdmin("pass a wave");
+        readable.passWave(name, rollout, wave);
+    }
+
+    @Override
+    public void stopRollouts(String name, String author) {
+        permit.requireAdmin("stop a roll-out");
+        readable.stopRollouts(name, author);
+    }
+
+    @Override
+    public FreedTargets free(String name, String path) {
+        permit.requireAdmin("free held targets");
+        return readable.free(name, path);
     }
 
     @Override

@@ -19,7 +19,8 @@ public record OperationType(Class<?> request) {
                         TreeOperations.class,
                         DeadlineOperations.class,
                         ProposalOperations.class,
-                        ReconcilerOperations.class)
+                        ReconcilerOperations.class,
+                        RolloutOperations.class)
                 .flatMap(group -> Stream.of(group.getClasses()))
                 .filter(Operation.class::isAssignableFrom)
                 .map(OperationType::new)

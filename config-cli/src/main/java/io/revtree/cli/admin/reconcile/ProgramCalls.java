@@ -6,8 +6,10 @@ import io.revtree.reconciler.DriftCheck;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Target;
+import io.revtree.reconciler.WaveCheck;
 import java.io.IOException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The translation between the calls of a reconciler and the exit codes of programs. The output of a program goes only to the
@@ -45,6 +47,16 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
                 throw new CommandFault(error(exit));
             }
             return exit.output().isEmpty() ? "the device differs from the tree" : exit.output();
+        };
+    }
+
+    static WaveCheck waveCheck(UserProgram program) {
+        return targets -> {
+            UserProgram.Exit exit =
+                    program.run(targets.stream().map(path -> path + "\n").collect(Collectors.joining()));
+            if (exit.code() != 0) {
+                throw new CommandFault(error(exit));
+            }
         };
     }
 

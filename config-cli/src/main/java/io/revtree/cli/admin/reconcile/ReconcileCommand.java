@@ -50,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  revtree reconcile push '/sites/*/switches/*' -- ./push.sh",
             "  revtree reconcile push '/devices/*' --refs --read /dns --timeout 2m -- python3 push.py",
+            "  revtree reconcile push '/devices/*' --waves 1,10%%,100%% --soak 10m -- ./push.sh",
             "  revtree reconcile push '/devices/*' --store 'http://localhost?token=$${env:TOKEN}' -- ./push.sh"
         })
 public final class ReconcileCommand extends ServiceCommand {
@@ -110,6 +111,9 @@ public final class ReconcileCommand extends ServiceCommand {
     private ReconcilerOptions options = new ReconcilerOptions();
 
     @Mixin
+    private WaveOptions waves = new WaveOptions();
+
+    @Mixin
     private KeyFileOption keyFile = new KeyFileOption();
 
     @Override
@@ -165,6 +169,7 @@ public final class ReconcileCommand extends ServiceCommand {
             options.applyTo(
                     builder,
                     observer -> calls.driftCheck(new UserProgram(List.of(observer), environment, options.timeout())));
+            waves.applyTo(builder, environment);
             try (Reconciler reconciler = builder.start(calls.driver(program));
                     Registration unused = monitoring == null ? null : monitoring.watch(root, reconciler)) {
                 log("started for " + targets + " on the branch " + root.name()

@@ -109,7 +109,7 @@ final class ReconcilerOptions {
         }
     }
 
-    private static <T> void set(String option, @Nullable T value, Consumer<T> setter) {
+    static <T> void set(String option, @Nullable T value, Consumer<T> setter) {
         try {
             if (value != null) {
                 setter.accept(value);

@@ -1,0 +1,97 @@
+package io.revtree.cli.admin.reconcile;
+
+import static io.revtree.cli.admin.reconcile.ReconcilerOptions.set;
+
+import com.google.protobuf.Message;
+import io.revtree.cli.terminal.UsageFault;
+import io.revtree.reconciler.Reconciler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+
+/** The options for the roll-outs of a reconciler. */
+final class WaveOptions {
+
+    @Option(
+            names = "--waves",
+            paramLabel = "SIZES",
+            description =
+                    "Roll each change out in waves of these cumulative sizes, such as 1,10%%,100%%. The waves and their options are stored for all instances; none removes them.")
+    private @Nullable String sizes;
+
+    @Option(
+            names = "--wave-by",
+            paramLabel = "FIELD",
+            description = "Order the targets by this field, unset last. Two values never share a wave.")
+    private @Nullable String field;
+
+    @Option(
+            names = "--soak",
+            paramLabel = "TIME",
+            converter = Soak.class,
+            description = "Wait this long after each wave is applied; by default 0s.")
+    private @Nullable Duration soak;
+
+    @Option(
+            names = "--check",
+            paramLabel = "PROGRAM",
+            description =
+                    "Run this program after each soak, and halt unless it exits with 0. Its stdin has a line with the path of each target that the roll-out has applied.")
+    private @Nullable String check;
+
+    @Option(
+            names = "--tolerate",
+            paramLabel = "N",
+            description = "Halt a roll-out when more than N of its targets have failed; by default 0.")
+    private @Nullable Long tolerance;
+
+    @Option(
+            names = "--wave-timeout",
+            paramLabel = "TIME",
+            converter = ReconcilerOptions.Time.class,
+            description = "The time for the calls of a wave, and again for its check; by default 10m.")
+    private Duration timeout = Duration.ofMinutes(10);
+
+    @Option(
+            names = "--window",
+            paramLabel = "HOURS",
+            description =
+                    "Begin calls only in these hours, such as 'Sat 02:00-04:00 Europe/Lisbon'. Rollbacks do not wait.")
+    private @Nullable String window;
+
+    /**
+     * Gives the settings to a builder.
+     *
+     * @param environment the variables of the check
+     * @throws UsageFault if a value is malformed
+     */
+    void applyTo(Reconciler.Builder<Message> builder, Map<String, String> environment) {
+        if (sizes == null && Stream.of(field, soak, check, tolerance, window).anyMatch(Objects::nonNull)) {
+            throw new UsageFault(
+                    "the options of a roll-out need --waves, such as --waves 1,10%,100%, or --waves 100% for a single wave");
+        }
+        set("--waves", sizes, builder::waves);
+        set("--wave-by", field, builder::waveBy);
+        set("--soak", soak, builder::soak);
+        set("--tolerate", tolerance, builder::tolerate);
+        set("--wave-timeout", timeout, builder::waveTimeout);
+        set("--window", window, builder::window);
+        if (check != null) {
+            builder.check(ProgramCalls.waveCheck(new UserProgram(List.of(check), environment, timeout)));
+        }
+    }
+
+    /** Reads a time that may be zero. */
+    static final class Soak implements ITypeConverter<Duration> {
+
+        @Override
+        public Duration convert(String text) {
+            return text.matches("0+[smhd]?") ? Duration.ZERO : new ReconcilerOptions.Time().convert(text);
+        }
+    }
+}

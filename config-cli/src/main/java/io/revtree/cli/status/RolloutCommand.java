@@ -1,0 +1,118 @@
+package io.revtree.cli.status;
+
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.cli.command.Author;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.CommitLines;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Output;
+import io.revtree.service.text.Text;
+import io.revtree.status.FreedTargets;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.Rollout;
+import io.revtree.status.Rollouts;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code rollout} command, which shows and steers the roll-outs of a reconciler. */
+@Command(
+        name = "rollout",
+        customSynopsis = "revtree rollout RECONCILER [next|stop|now [PATH]] [OPTIONS]",
+        description = {
+            "Show the waves of a reconciler, or steer them.",
+            "next passes the present wave without its soak and its check, also a halted one. stop halts all open roll-outs until next. now lets the held targets at or below PATH get their newest state at once, and prints the commits that come along; without PATH, it frees all and ends every halt. These three need the role admin."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  revtree rollout push",
+            "  revtree rollout push next",
+            "  revtree rollout push now /devices/olt-01"
+        })
+public final class RolloutCommand extends ReconcilerCommand {
+
+    @Parameters(index = "0", paramLabel = "RECONCILER", description = "The name of the reconciler.")
+    private String name = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "next, stop or now.")
+    private @Nullable String action;
+
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "PATH",
+            description = "For now: a target, or a node above targets.")
+    private @Nullable String path;
+
+    @Option(
+            names = "--number",
+            paramLabel = "N",
+            description = "For next: the roll-out; by default the newest halted one, or else the oldest.")
+    private @Nullable Long number;
+
+    @Mixin
+    private final Author author = new Author();
+
+    @Override
+    protected void run(Output out) {
+        if ((action != null && !List.of("next", "stop", "now").contains(action))
+                || (path != null && !"now".equals(action))
+                || (number != null && !"next".equals(action))) {
+            throw usage("after the name, write nothing, or next [--number N], or stop, or now [PATH]");
+        }
+        try (TreeConnection tree = action == null ? openToRead() : openToWrite(author)) {
+            Reconcilers reconcilers = tree.service().reconcilers();
+            ReconcilerStatus status = named(reconcilers, name);
+            Rollouts rollouts = status.rollouts();
+            if (rollouts == null) {
+                throw new CommandFault("the reconciler " + name + " has no waves; start it with --waves");
+            }
+            switch (Objects.requireNonNullElse(action, "")) {
+                case "next" -> next(reconcilers, rollouts.open());
+                case "stop" -> reconcilers.stopRollouts(name, author.name(terminal()));
+                case "now" -> now(tree, out);
+                default -> new RolloutLines(rollouts, out).printWaves(name);
+            }
+            out.flush();
+            if (action == null) {
+                noteIfIdle(status);
+            } else {
+                noteIfStopped(reconcilers.status(name));
+            }
+        }
+    }
+
+    private void next(Reconcilers reconcilers, List<Rollout> open) {
+        Rollout chosen = open.stream()
+                .filter(each -> number == null || each.number() == number)
+                .reduce((older, newer) -> newer.phase() == Rollout.Phase.HALTED ? newer : older)
+                .orElseThrow(
+                        () -> new CommandFault(name + " has no open roll-out" + (number == null ? "" : " " + number)
+                                + " that you can see; " + nextCommand("rollout " + name) + " lists them"));
+        reconcilers.passWave(name, chosen.number(), chosen.wave());
+        note("roll-out " + chosen.number() + " has passed wave " + chosen.wave() + " of "
+                + chosen.waves().size());
+    }
+
+    private void now(TreeConnection tree, Output out) {
+        FreedTargets targets = tree.service().reconcilers().free(name, Objects.requireNonNullElse(path, "/"));
+        note(Text.count(targets.freed(), "held target is", "held targets are") + " free"
+                + (targets.commits().isEmpty() ? "" : "; these commits come along:"));
+        for (CommitId id : targets.commits()) {
+            Commit commit = tree.at(id.toString()).commit();
+            out.line(CommitLines.shortId(commit) + "\t" + Text.plain(commit.author()) + "\t"
+                    + Text.plain(commit.message().lines().findFirst().orElse("")));
+        }
+        if (!targets.isComplete()) {
+            out.flush();
+            note("older commits may come along too");
+        }
+    }
+}
