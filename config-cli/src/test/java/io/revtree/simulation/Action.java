@@ -28,6 +28,8 @@ enum Action {
     PAUSE(2),
     DISCONNECT(1),
     RESUME(2),
+    /** Every fourth script has these steps at fixed places, since the first one changes how all later commits arrive. */
+    ROLL_OUT(0),
     RESTORE_BACKUP(1),
     PRUNE(3),
     REKEY(3),

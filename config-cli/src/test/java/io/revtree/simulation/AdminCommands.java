@@ -9,7 +9,9 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.status.Reconcilers;
+import io.revtree.status.Rollout;
 import io.revtree.store.KvStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 
 /** The commands of the admin, and the outages. None of them may change a value, except that a migration drops some. */
 final class AdminCommands {
@@ -169,6 +172,33 @@ final class AdminCommands {
         log(step, "revtree resume push  # and all devices answer");
         devices.connectAll();
         product.as(User.ADMIN).reconcilers().resume(PUSH);
+    }
+
+    /** Switches waves on, or steers them. */
+    void rollOut(Step step) {
+        Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
+        if (reconcilers.status(PUSH).rollouts() == null) {
+            log(step, "revtree reconcile push --waves 1,50% --soak 4s --wave-timeout 7s");
+            product.restartReconciler(
+                    push -> push.waves("1,50%").soak(Duration.ofSeconds(4)).waveTimeout(Duration.ofSeconds(7)));
+        } else if (step.chance("now", 40)) {
+            log(step, "revtree rollout push now " + step.team().site());
+            reconcilers.free(PUSH, step.team().site());
+        } else if (step.chance("stop", 30)) {
+            log(step, "revtree rollout push stop");
+            reconcilers.stopRollouts(PUSH, "admin");
+        } else {
+            log(step, "revtree rollout push next  # for each halt");
+            passHaltedWaves();
+        }
+    }
+
+    void passHaltedWaves() {
+        Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
+        Stream.ofNullable(reconcilers.status(PUSH).rollouts())
+                .flatMap(all -> all.open().stream())
+                .filter(rollout -> rollout.phase() == Rollout.Phase.HALTED)
+                .forEach(rollout -> reconcilers.passWave(PUSH, rollout.number(), rollout.wave()));
     }
 
     /** Restores a backup that lacks the last edit, which the devices may have. */

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The product as the simulation runs it: a store, a service with rights and a key, and the reconciler {@link #PUSH}. */
@@ -84,11 +85,19 @@ final class Installation implements AutoCloseable {
         root = ConfigRoot.builder(store).clock(clock).keyring(keyring).load();
         service = new RootService(root, false);
         access = new Access(root, () -> User.POLICY, caller -> caller);
-        reconciler = Reconciler.builder(root, PUSH, "/sites/*/devs/*", Message.class)
+        reconciler = push().start(driver);
+    }
+
+    void restartReconciler(UnaryOperator<Reconciler.Builder<Message>> options) {
+        reconciler.close();
+        reconciler = options.apply(push()).start(driver);
+    }
+
+    private Reconciler.Builder<Message> push() {
+        return Reconciler.builder(root, PUSH, "/sites/*/devs/*", Message.class)
                 .backoff(Duration.ofSeconds(1), Duration.ofSeconds(1))
                 .allowMassRemoval(true)
-                .collectGarbage(false)
-                .start(driver);
+                .collectGarbage(false);
     }
 
     ConfigRoot root() {

@@ -218,6 +218,7 @@ final class ProductRun {
             case PAUSE -> admin.pause(step);
             case DISCONNECT -> admin.disconnect(step);
             case RESUME -> admin.resume(step);
+            case ROLL_OUT -> admin.rollOut(step);
             case RESTORE_BACKUP -> admin.restoreBackup(step, () -> scheduler.rest(STEP_TIME.toNanos() / 10));
             case WAIT -> calls.log(step, User.ADMIN, "# time passes");
         }
@@ -240,6 +241,7 @@ final class ProductRun {
                 .filter(target -> target.state() == TargetStatus.State.FAILED)
                 .forEach(target -> reconcilers.retry(PUSH, target.path()));
         for (int i = 0; i < 100 && reconcilers.status(PUSH).due() > 0; i++) {
+            admin.passHaltedWaves();
             restUntilNextStep();
         }
         List<TargetStatus> pending = reconcilers.targets(PUSH, TargetQuery.PENDING);

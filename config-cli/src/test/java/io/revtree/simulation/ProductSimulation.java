@@ -51,11 +51,14 @@ final class ProductSimulation {
         SplittableRandom random = new SplittableRandom(seed);
         int percent = random.nextInt(25, 90);
         List<Action> urn = Stream.of(Action.values())
-                .filter(action -> action == Action.SET || random.nextInt(100) < percent)
+                .filter(action -> action == Action.SET || (action.weight > 0 && random.nextInt(100) < percent))
                 .flatMap(action -> Collections.nCopies(action.weight, action).stream())
                 .toList();
         return IntStream.rangeClosed(1, STEPS)
                 .mapToObj(number -> new Step(number, urn.get(random.nextInt(urn.size())), random.nextLong()))
+                .map(step -> seed % 4 == 0 && step.number() % 8 == 2
+                        ? new Step(step.number(), Action.ROLL_OUT, step.seed())
+                        : step)
                 .toList();
     }
 

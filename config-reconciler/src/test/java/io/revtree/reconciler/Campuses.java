@@ -15,6 +15,7 @@ import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Rollouts;
 import io.revtree.status.TargetStatus;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -133,6 +134,10 @@ abstract class Campuses {
 
     static ReconcilerStatus status(ConfigRoot root) {
         return root.reconcilers().status("push");
+    }
+
+    static Rollouts rollouts(ConfigRoot root) {
+        return Objects.requireNonNull(status(root).rollouts(), "the reconciler has no waves");
     }
 
     static TargetStatus status(ConfigRoot root, String name) {

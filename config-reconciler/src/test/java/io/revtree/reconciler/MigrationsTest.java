@@ -216,4 +216,23 @@ class MigrationsTest extends Campuses {
         shell.migrate(dropping("Site", "switches"));
         assertThat(calls()).isEmpty();
     }
+
+    @Test
+    void aMigrationWaitsForAnOpenRolloutAndALostOrderStopsTheNextOne() {
+        ConfigRoot program = create(2);
+        start(push(program).waves("1").waveBy("profile").soak(HANG), target -> {});
+        awaitState(program, "s0", TargetStatus.State.APPLIED);
+        ConfigRoot shell = shell();
+        Migration migration = dropping("Switch", "profile");
+
+        assertThatThrownBy(() -> shell.migrate(migration)).hasMessageContaining("has an open roll-out");
+        shell.reconcilers().free("push", "/");
+        arrived(program);
+        shell.migrate(migration);
+        setVlan(program, "s1", 7);
+
+        await(() -> rollouts(shell).halted() != null);
+        assertThat(rollouts(shell).halted()).contains("--wave-by");
+        assertThat(calls()).isEmpty();
+    }
 }

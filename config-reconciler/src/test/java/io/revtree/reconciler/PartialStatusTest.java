@@ -121,4 +121,19 @@ class PartialStatusTest extends Campuses {
                 .map(Arrival::takenBackBy)
                 .containsExactly(null, root.head().commit().id());
     }
+
+    @Test
+    void wavesAndTheReasonOfAHaltAreHiddenWithTheirTargets() {
+        ConfigRoot root = create(5);
+        start(push(root).waves("1"), target -> {
+            throw new PermanentFailure("refused");
+        });
+        await(() -> rollouts(root).halted() != null);
+
+        assertThat(root.reconcilers(root.head().region(List.of(path("s3") + "/**")))
+                        .status("push")
+                        .rollouts())
+                .extracting("held", "halted", "open")
+                .containsExactly(1L, "a roll-out is halted; an admin sees why", List.of());
+    }
 }

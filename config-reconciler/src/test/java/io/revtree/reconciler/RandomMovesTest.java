@@ -10,6 +10,7 @@ import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ class RandomMovesTest extends Campuses {
         long first = Long.getLong("revtree.seed", 1);
         for (long seed = first; seed < first + SEEDS; seed++) {
             try (ConfigRoot root = ConfigRoot.create(newStore(), campus(0))) {
-                Run run = new Run(root, seed % 2 == 0);
+                Run run = new Run(root, seed % 2 == 0, seed % 3 == 0 ? "1,50%" : "none");
                 Random random = new Random(seed);
                 for (int i = 0; i < 80; i++) {
                     run.take(run.anyStep(random));
@@ -124,10 +125,14 @@ class RandomMovesTest extends Campuses {
         private ConfigBranch branch;
 
         Run(ConfigRoot root, boolean wipesOnMove) {
+            this(root, wipesOnMove, "none");
+        }
+
+        Run(ConfigRoot root, boolean wipesOnMove, String waves) {
             this.root = root;
             this.branch = root.branch(SERVED, "main");
             this.ledger = ((Ledgers) root.reconcilers())
-                    .register("push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED);
+                    .register("push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves));
             this.wipesOnMove = wipesOnMove;
         }
 
@@ -150,7 +155,7 @@ class RandomMovesTest extends Campuses {
             String other = anyOf(NAMES, random);
             if (!branch.exists(path(name))) {
                 return used.containsKey(name) ? "look" : "add " + name;
-            } else if (branch.exists(path(other))) {
+            } else if (branch.exists(path(other)) || status(root, name).held() != null) {
                 return random.nextInt(3) == 0 ? "rm " + name : "set " + name + " " + other;
             }
             boolean keepsAddress = Set.of(address(name)).containsAll(used.getOrDefault(other, Set.of()));
@@ -195,7 +200,10 @@ class RandomMovesTest extends Campuses {
         /** Lets all due calls succeed, in the order of their names, and compares the devices with the tree. */
         void finish(String label) {
             for (int rounds = 0; !status(root).hasArrived(); rounds++) {
-                assertThat(rounds).as("%s: %s", label, steps).isLessThan(20);
+                assertThat(rounds)
+                        .as(() -> label + ": " + steps + status(root).rollouts()
+                                + root.reconcilers().targets("push", TargetQuery.PENDING))
+                        .isLessThan(20);
                 root.reconcilers().retryAll("push");
                 NAMES.stream().filter(name -> !open.containsKey(name)).forEach(this::begin);
                 List.copyOf(open.keySet()).forEach(name -> end(name, LedgerEdit::succeeded));
@@ -222,7 +230,10 @@ class RandomMovesTest extends Campuses {
         }
 
         private void begin(String name) {
-            ledger.edit(false, edit -> edit.begin(List.of(path(name)), HANG).forEach(call -> open.put(name, call)));
+            ledger.edit(false, edit -> {
+                edit.advanceRollouts();
+                edit.begin(List.of(path(name)), HANG).forEach(call -> open.put(name, call));
+            });
         }
 
         /** A call that fails has changed its device all the same. */

@@ -303,4 +303,25 @@ class SecretsTest extends Campuses {
         awaitState(root, "s0", State.APPLIED);
         assertThat(seen).asString().contains("hunter2-port").doesNotContain(SealedText.PREFIX);
     }
+
+    @Test
+    void markingASecretKeepsTheWavesAndRemovesTheirTexts() {
+        createWith(Schema.of(Campus.getDefaultInstance()));
+        ConfigRoot root =
+                closing(ConfigRoot.builder(store).keyring(keys).compress(false).load(Campus.getDefaultInstance()));
+        root.setField(path("s1"), "password", "hunter2-b");
+        WaveCheck check = targets -> {
+            throw new IOException("hunter2 is refused");
+        };
+        Reconciler push = start(push(root).waves("1").waveBy("password").check(check), target -> {});
+        await(() -> rollouts(root).halted() != null);
+        push.close();
+        assertThat(rollouts(root).toString()).contains("hunter2-b", "hunter2 is refused");
+
+        upgrade();
+
+        assertThat(stored(root) + rollouts(root)).doesNotContain("hunter2");
+        root.reconcilers().passWave("push", 1, 1);
+        assertThat(status(root, "s1").held()).isNull();
+    }
 }

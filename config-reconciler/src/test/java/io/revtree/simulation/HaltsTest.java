@@ -9,6 +9,7 @@ import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Retention;
+import io.revtree.reconciler.PermanentFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -150,6 +151,60 @@ class HaltsTest {
             fleet.root().collectGarbage();
             assertThat(fleet.callsIn(40)).isEmpty();
             assertThat(fleet.rollouts().open().get(0).error()).isEqualTo("packets are lost");
+        });
+    }
+
+    @Test
+    void theRestWaitsForTheCheckOfAWaveWhoseDeviceHasComeBack() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.dead.add("s1");
+            fleet.setMtu(2000);
+            fleet.callsIn(35);
+            fleet.devices.put("s2", new StagedFleet.Config(HARMFUL, 2000));
+            fleet.dead.clear();
+            assertThat(fleet.callsIn(30)).isEqualTo("s1");
+        });
+    }
+
+    @Test
+    void failedCorrectionsDoNotPileUpHalts() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.setMtu(REFUSED);
+            for (int vlan = 2; vlan < 8; vlan++) {
+                fleet.setVlan("s0", vlan);
+                fleet.callsIn(1);
+            }
+            assertThat(fleet.rollouts().open()).hasSize(2);
+            fleet.setMtu(2000);
+            fleet.callsIn(35);
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
+        });
+    }
+
+    @Test
+    void aRefusedFirstCallOfAMoveHalts() throws InterruptedException {
+        fleet.run(10, push -> push.allowMassRemoval(true), () -> {
+            fleet.duringCall = target -> {
+                if (target.isRemoved()) {
+                    throw new PermanentFailure("refused");
+                }
+            };
+            fleet.root().move("/sites/a", "/sites/b");
+            assertThat(fleet.callsIn(30)).isEqualTo("-s0 s0");
+        });
+    }
+
+    @Test
+    void aCauseThatMovesOntoAHeldPathCanBeCorrected() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.setMtu(HARMFUL);
+            fleet.callsIn(12);
+            fleet.root().remove(path("s3"));
+            fleet.callsIn(1);
+            fleet.root().move(path("s0"), path("s3"));
+            fleet.setMtu(1500);
+            fleet.callsIn(35);
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
         });
     }
 }

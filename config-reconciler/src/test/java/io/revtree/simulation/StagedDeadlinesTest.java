@@ -77,12 +77,13 @@ class StagedDeadlinesTest {
         });
     }
 
-    @Test
-    void aCommitIsNotTakenBackForALaterOneThatFailsAtItsCanary() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(ints = {REFUSED, HARMFUL})
+    void aCommitIsNotTakenBackForALaterOneThatFailsAtItsCanary(int bad) throws InterruptedException {
         fleet.run(10, push -> push, () -> {
             String commit = tryMtu(2000);
             fleet.callsIn(12);
-            fleet.setVlan("s0", REFUSED);
+            fleet.setVlan("s0", bad);
             fleet.callsIn(20);
             assertThat(fleet.rollouts().halted()).isNotNull();
             assertThat(state(commit)).isEqualTo(State.CONFIRMED);
@@ -138,6 +139,84 @@ class StagedDeadlinesTest {
             assertThat(fleet.callsIn(4)).isEqualTo("s0");
             assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
             assertThat(fleet.rollouts().open()).isEmpty();
+        });
+    }
+
+    @Test
+    void theRollbackOfARevertDoesNotSpreadTheHaltedChange() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.setMtu(HARMFUL);
+            fleet.callsIn(12);
+            fleet.commitWithin(5, null, edits -> edits.setField(OFFICE, "mtu", 1500));
+            fleet.callsIn(30);
+            assertThat(fleet.reached(HARMFUL)).hasSize(1);
+        });
+    }
+
+    @Test
+    void theRollbackOfACorrectionStagesTheValueThatTargetsHaveSkipped() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.setMtu(HARMFUL);
+            fleet.callsIn(12);
+            String commit = tryMtu(2000);
+            fleet.callsIn(35);
+            assertThat(fleet.reached(2000)).hasSize(10);
+            fleet.root().confirmations().rollback(commit);
+            fleet.callsIn(30);
+            assertThat(fleet.reached(HARMFUL)).containsExactly("s0", "s1");
+        });
+    }
+
+    @Test
+    void aRollbackDoesNotWaitForAnotherValueThatCameInTheSameCall() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.reconcilers().pause(PUSH, "anna");
+            fleet.root().setField(OFFICE, "password", "new");
+            String commit = tryMtu(2000);
+            fleet.reconcilers().resume(PUSH);
+            fleet.callsIn(22);
+            fleet.root().confirmations().rollback(commit);
+            fleet.callsIn(1);
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
+        });
+    }
+
+    @Test
+    void aLostRollbackWhoseTargetIsEditedJoinsARollout() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.duringCall = target -> fleet.scheduler.rest(TimeUnit.SECONDS.toNanos(3));
+            String commit = fleet.commitWithin(600, null, edits -> edits.setField(path("s0"), "vlan", 2));
+            fleet.callsIn(20);
+            fleet.root().confirmations().rollback(commit);
+            fleet.callsIn(1);
+            fleet.restart();
+            fleet.setVlan("s0", 3);
+            fleet.callsIn(35);
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
+        });
+    }
+
+    @Test
+    void aCallThatIsLostInATakeoverTakesNothingBack() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.duringCall = target -> fleet.scheduler.rest(TimeUnit.SECONDS.toNanos(3));
+            String commit = tryMtu(2000);
+            fleet.callsIn(1);
+            fleet.restart();
+            fleet.setVlan("s0", 3);
+            fleet.callsIn(85);
+            assertThat(state(commit)).isEqualTo(State.CONFIRMED);
+        });
+    }
+
+    @Test
+    void movesAndRemovalsAreRolledBackOutsideOfTheWindow() throws InterruptedException {
+        fleet.run(10, push -> push.window("00:00-01:00 UTC"), () -> {
+            fleet.setTime("2026-01-01T00:59:45Z");
+            fleet.commitWithin(30, null, edits -> edits.move(path("s0"), path("t")));
+            fleet.commitWithin(30, null, edits -> edits.remove(path("s1")));
+            assertThat(fleet.callsIn(29)).isEqualTo("-s0 -s1 t");
+            assertThat(fleet.callsIn(3)).isEqualTo("-t s0 s1");
         });
     }
 }

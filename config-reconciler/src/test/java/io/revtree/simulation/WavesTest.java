@@ -13,6 +13,7 @@ import io.revtree.status.TargetStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ class WavesTest {
 
     @Test
     void twoValuesNeverShareAWaveAndUnsetOnesAreLast() throws InterruptedException {
-        fleet.run(10, push -> push.waves("1").waveBy("vlan"), () -> {
+        fleet.run(10, push -> push.waves("100%").waveBy("vlan"), () -> {
             fleet.root().transactVoid(edits -> {
                 Map.of("s0", 0, "s1", 10, "s2", 9, "s3", 9)
                         .forEach((name, vlan) -> edits.setField(path(name), "vlan", vlan));
@@ -242,6 +243,73 @@ class WavesTest {
             fleet.setMtu(2000);
             fleet.callsIn(20);
             assertThat(fleet.checks).hasSize(103).last().isEqualTo(List.of("s97", "s98", "s99"));
+        });
+    }
+
+    @Test
+    void aCanaryThatAnAdminHasRescuedProvesNothing() throws InterruptedException {
+        fleet.run(10, push -> push.waves("1"), () -> {
+            fleet.root()
+                    .transactVoid(edits ->
+                            IntStream.range(0, 10).forEach(i -> edits.setField(path("s" + i), "vlan", HARMFUL)));
+            fleet.callsIn(3);
+            fleet.setVlan("s0", 1);
+            fleet.reconcilers().free(PUSH, path("s0"));
+            assertThat(fleet.callsIn(30)).isEqualTo("s0 s1");
+        });
+    }
+
+    @Test
+    void theWidestChangeGetsACanaryAlsoBehindARemoval() throws InterruptedException {
+        fleet.run(10, push -> push.waves("1"), () -> {
+            fleet.root().transactVoid(edits -> {
+                edits.remove(path("s0"));
+                IntStream.range(0, 5).forEach(i -> edits.put(path("n" + i), node("n" + i, HARMFUL)));
+            });
+            assertThat(fleet.callsIn(30)).isEqualTo("-s0 n0");
+        });
+    }
+
+    @Test
+    void theWidestChangeGetsACanaryAlsoBehindAnotherValue() throws InterruptedException {
+        fleet.run(10, push -> push.waves("1").waveBy("profile"), () -> {
+            fleet.root().setField(path("s0"), "profile", "lab");
+            fleet.callsIn(3);
+            fleet.reconcilers().retry(PUSH, path("s0"));
+            fleet.setMtu(HARMFUL);
+            fleet.callsIn(40);
+            assertThat(fleet.reached(HARMFUL)).hasSize(1);
+        });
+    }
+
+    @Test
+    void heldAdditionsDoNotCarryTheChangeOfANewerRollout() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.root()
+                    .transactVoid(edits -> IntStream.range(0, 10)
+                            .forEach(i -> edits.put(
+                                    path("n" + i),
+                                    node("n" + i, 1).toBuilder()
+                                            .setProfile(i < 3 ? "lab" : "office")
+                                            .build())));
+            fleet.callsIn(12);
+            fleet.setMtu(HARMFUL);
+            fleet.callsIn(30);
+            assertThat(fleet.reached(HARMFUL)).hasSize(1);
+        });
+    }
+
+    @Test
+    void aTargetIsFreedAlsoWhileItsEarlierCallRuns() throws InterruptedException {
+        fleet.run(10, push -> push.window("00:00-01:00 UTC"), () -> {
+            fleet.setTime("2026-01-01T00:59:58Z");
+            fleet.duringCall = target -> fleet.scheduler.rest(TimeUnit.SECONDS.toNanos(3));
+            fleet.setMtu(HARMFUL);
+            fleet.callsIn(1);
+            fleet.setMtu(2000);
+            fleet.reconcilers().free(PUSH, "/");
+            fleet.callsIn(8);
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
         });
     }
 }

@@ -5,6 +5,7 @@ import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.RolloutReport;
 import io.revtree.internal.workflow.rollout.Roster;
 import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Member;
 import io.revtree.ledger.LedgerProtos.OpenRolloutOrBuilder;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -102,11 +103,15 @@ public final class Agenda {
                 .toList();
     }
 
-    /** Returns the paths that a roll-out has applied up to a wave. A removed or a tolerated device would fail any check. */
+    /**
+     * Returns the paths that a roll-out has applied up to a wave. A removed or a tolerated device would fail any check, and one of a passed
+     * wave may be ill from the change of a newer roll-out.
+     */
     public List<String> appliedUpTo(SoakedWave wave) {
         return records.roster()
                 .members(wave.rollout)
-                .filter(member -> member.getWave() <= wave.index)
+                .filter(member -> member.getWave() == wave.index
+                        || (member.getWave() < wave.index && !isTriedAfter(wave.rollout, Roster.path(member))))
                 .map(Roster::path)
                 .filter(path -> {
                     Pending row = records.pending(path);
@@ -116,6 +121,15 @@ public final class Agenda {
                             && (row == null || row.getStage().getRollout() != wave.rollout);
                 })
                 .toList();
+    }
+
+    private boolean isTriedAfter(long rollout, String path) {
+        return holds.staging().getRolloutsList().stream()
+                .filter(newer -> newer.getNumber() > rollout)
+                .anyMatch(newer -> {
+                    Member member = records.roster().member(newer.getNumber(), path);
+                    return member != null && member.getWave() == newer.getWave();
+                });
     }
 
     public Duration waveTimeout() {

@@ -146,6 +146,11 @@ final class CommitState {
         return repository.schemas().read(commit.schema());
     }
 
+    /** Returns the schema of this program's next commit. The types of an older program still have the fields that it lacks. */
+    TreeSchema nextSchema() {
+        return repository.schemas().effective(commit.schema());
+    }
+
     int era() {
         return repository.schemas().eraOf(commit.schema());
     }

@@ -45,6 +45,7 @@ final class HeadComparison {
     private final Cursor cursor;
     private final Resealer resealer;
     private final Stages stages;
+    private final StagedRollbacks rollbacks;
     private final TargetPattern pattern;
     private final Lineage lineage;
 
@@ -64,7 +65,8 @@ final class HeadComparison {
         this.cursor = records.header().getCursor();
         this.continues = head.continues(cursor);
         this.resealer = new Resealer(repository, timeline);
-        this.stages = new Stages(records, timeline);
+        this.stages = new Stages(records, head);
+        this.rollbacks = new StagedRollbacks(records, timeline, stages);
         this.pattern = TargetPattern.parse(records.header().getPattern());
         this.lineage = new Lineage(repository, pattern, head, merges);
     }
@@ -188,7 +190,7 @@ final class HeadComparison {
                 Pending old = records.pending(path);
                 if (old != null && !old.getDrifted()) {
                     Pending.Builder pending = old.hasOpen() ? old.toBuilder() : dueAtOnce(old.toBuilder());
-                    stages.rolledBack(pending, path, rollback);
+                    rollbacks.follow(pending, path, rollback);
                     records.putPending(
                             path,
                             pending.setTakeBack(rollback.sequence())
@@ -205,7 +207,7 @@ final class HeadComparison {
         try {
             for (Step rollback : firstAfter == 0 ? List.<Step>of() : timeline.rollbackStepsAfter(firstAfter - 1)) {
                 if (rollback.changes(path, call)) {
-                    stages.rolledBack(pending.setTakeBack(rollback.sequence()), path, rollback);
+                    rollbacks.follow(pending.setTakeBack(rollback.sequence()), path, rollback);
                 }
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {

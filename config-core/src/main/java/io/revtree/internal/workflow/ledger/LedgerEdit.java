@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +101,7 @@ public final class LedgerEdit {
         }
         comparison.readAhead(paths);
         if (records.hasWaves()) {
-            paths.forEach(this::closeLostCall);
+            closeLostCalls(paths);
         }
         Holds holds = holds();
         List<Assignment> begun = new ArrayList<>();
@@ -118,10 +119,14 @@ public final class LedgerEdit {
     }
 
     /** The stage of a target stands still during its call, so it may allow a state that the head no longer has. */
-    private void closeLostCall(String path) {
-        Pending old = records.pending(path);
-        if (old != null && old.hasOpen()) {
-            records.putPending(path, withoutLostCall(old));
+    private void closeLostCalls(List<String> paths) {
+        List<Pending> lost = paths.stream()
+                .flatMap(path -> Stream.ofNullable(records.pending(path)))
+                .filter(Pending::hasOpen)
+                .toList();
+        if (!lost.isEmpty()) {
+            lost.forEach(row -> records.putPending(Records.path(row), withoutLostCall(row)));
+            advanceRollouts();
         }
     }
 

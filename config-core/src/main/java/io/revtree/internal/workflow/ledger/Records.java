@@ -189,7 +189,9 @@ final class Records {
         Result old = Objects.requireNonNullElse(results.get(key), Result.getDefaultInstance());
         Pending row = pending.get(key);
         if (result != null && row != null) {
-            result.setAdded(row.getHasResult() ? old.getAdded() : added(row));
+            result.setAdded(row.getHasResult() ? old.getAdded() : added(row))
+                    .setSince(row.getSince())
+                    .setGiven(Math.max(0, firstAfter - 1));
         }
         Set<String> unused = readsOf(old);
         Set<String> dropped = new TreeSet<>(old.getDroppedList());
@@ -305,8 +307,9 @@ final class Records {
         LongUnaryOperator renumbered = sequence -> sequence >= oldestRemoval ? 1 : 0;
         header.setAdded(renumbered.applyAsLong(header.getAdded()));
         results()
-                .filter(row -> row.getAdded() > 0)
-                .forEach(row -> replaceResult(row.toBuilder().setAdded(renumbered.applyAsLong(row.getAdded()))));
+                .filter(row -> row.getAdded() > 0 || row.getGiven() > 0)
+                .forEach(row -> replaceResult(
+                        row.toBuilder().clearSince().clearGiven().setAdded(renumbered.applyAsLong(row.getAdded()))));
         pending()
                 .forEach(row -> putPending(
                         path(row),

@@ -100,7 +100,7 @@ record RolloutConditions(String name, Records records, Holds holds) {
                     canDecide && (isApplied || isHalted) && paths.hasNext(); ) {
                 Member member = records.roster().member(rollout.getNumber(), paths.next());
                 if (member != null && member.getSince() <= sequence && member.getWave() >= rollout.getWave()) {
-                    if (isHalted && member.getFailed()) {
+                    if (isHalted && member.getFailed() && isBlamed(rollout, Roster.path(member))) {
                         String error = rollout.getCheckError().isEmpty() ? "" : ": " + rollout.getCheckError();
                         return new Progress(true, false, Roster.path(member), rollout.getHalt() + error, true);
                     }
@@ -109,5 +109,12 @@ record RolloutConditions(String name, Records records, Holds holds) {
             }
         }
         return isApplied ? calls : calls.unapplied();
+    }
+
+    /** A target whose call was only lost before its next change holds the others back, but says nothing against the commit. */
+    private boolean isBlamed(OpenRollout rollout, String path) {
+        Pending row = records.pending(path);
+        return !rollout.getCheckError().isEmpty()
+                || (row != null && (!row.getError().isEmpty() || row.getStage().getRollout() == rollout.getNumber()));
     }
 }

@@ -11,6 +11,7 @@ import io.revtree.ledger.LedgerProtos.Policy;
 import io.revtree.ledger.LedgerProtos.WaveCount;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class RolloutEdit {
     /** Takes every step that is due. Newer roll-outs go first, since their waves can end the halt of an older one. */
     void advance() {
         roster.rollouts().forEach(this::advance);
+        mergeHalts();
         OpenRollout.Builder begun = makesCalls ? new RolloutStart(records, stages, head).run(now) : null;
         if (begun != null && begun.getWavesCount() == 0) {
             roster.end(begun); // all its targets were failing before
@@ -86,6 +88,23 @@ final class RolloutEdit {
             rollout.setSoakSince(rollout.getSoakSince() == 0 ? now : rollout.getSoakSince());
             if (!policy.getHasCheck() && holds.hasSoaked(rollout) && pass(rollout)) {
                 advance(rollout);
+            }
+        }
+    }
+
+    /** Lets the newest halt stand for an older one that has no other targets. Each failed correction would add a halt otherwise. */
+    private void mergeHalts() {
+        List<OpenRollout.Builder> halted = roster.rollouts().stream()
+                .filter(each -> !each.getHalt().isEmpty() && each.getStop().isEmpty())
+                .toList();
+        for (OpenRollout.Builder older : halted.stream().skip(1).toList()) {
+            OpenRollout.Builder newest = halted.get(0);
+            if (roster.members(older.getNumber()).allMatch(member -> roster.hasFailed(newest, Roster.path(member)))) {
+                roster.members(older.getNumber()).forEach(member -> {
+                    Member kept = Objects.requireNonNull(roster.member(newest.getNumber(), Roster.path(member)));
+                    roster.put(newest, Roster.path(member), kept.toBuilder().setSince(member.getSince()));
+                });
+                roster.end(older);
             }
         }
     }
@@ -177,8 +196,13 @@ final class RolloutEdit {
             }
         }
         afresh(rollout).setWave(rollout.getWave() + 1);
+        // A new target may read anything, also a change that no wave has proved yet.
+        boolean isHeadUnproved = roster.rollouts().stream()
+                .anyMatch(newer ->
+                        newer.getNumber() > rollout.getNumber() && (newer.getWave() == 0 || Holds.isHalted(newer)));
         stages.pending(rollout, member -> member.getWave() == rollout.getWave())
-                .filter(row -> row.getStage().getChanged())
+                .filter(row ->
+                        row.getStage().getChanged() || (isHeadUnproved && Agenda.kind(row) == Agenda.Kind.ADDITION))
                 .forEach(stages::release);
         boolean goesOn = rollout.getWave() < rollout.getWavesCount();
         if (!goesOn) {

@@ -81,7 +81,9 @@ final class RolloutStart {
 
     private boolean mayBegin() {
         return staging.getRolloutsCount() < ROLLOUTS_MAX
-                && roster.rollouts().stream().allMatch(rollout -> rollout.getWave() > 0 || Holds.isHalted(rollout))
+                && roster.rollouts().stream()
+                        .allMatch(rollout ->
+                                (rollout.getWave() > 0 && !rollout.getIsCutShort()) || Holds.isHalted(rollout))
                 && (halted.isEmpty() || halted.get(0).getNumber() != staging.getSearched());
     }
 
@@ -121,14 +123,7 @@ final class RolloutStart {
     /** The cause of a halt counts all the same, since it has to prove the correction. */
     private boolean wasFailing(List<String> paths) {
         return paths.stream().anyMatch(path -> !row(path).getError().isEmpty())
-                && paths.stream().noneMatch(this::isCause);
-    }
-
-    private boolean isCause(String path) {
-        return halted.stream().anyMatch(rollout -> {
-            Member member = roster.member(rollout.getNumber(), path);
-            return member != null && member.getFailed() && member.getWave() == rollout.getWave();
-        });
+                && paths.stream().noneMatch(roster::isCause);
     }
 
     private Unit unit(List<String> paths, WaveField field) {

@@ -77,8 +77,10 @@ final class RolloutSteering {
         Holds holds = edit.holds();
         for (String target : edit.records().targetsAt(place, "", true, Long.MAX_VALUE)) {
             Pending row = Objects.requireNonNull(edit.records().pending(target));
+            if (row.hasOpen() || holds.of(row) != null || place.equals("/")) {
+                edit.stages().exempt(target); // the end of a running call or of the window must not hold it again
+            }
             if (holds.of(row) != null) {
-                edit.stages().exempt(target);
                 dueSince.put(target, row.getSince());
             }
         }

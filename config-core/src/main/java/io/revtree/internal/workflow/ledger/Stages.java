@@ -13,7 +13,6 @@ import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.Stage;
-import io.revtree.ledger.LedgerProtos.StageOrBuilder;
 import io.revtree.ledger.LedgerProtos.WaveCount;
 import java.security.MessageDigest;
 import java.util.HashSet;
@@ -38,14 +37,13 @@ final class Stages {
 
     private final Records records;
     private final Roster roster;
-    private final Timeline timeline;
+
     private final CommitState head;
 
-    Stages(Records records, Timeline timeline) {
+    Stages(Records records, CommitState head) {
         this.records = records;
         this.roster = records.roster();
-        this.timeline = timeline;
-        this.head = timeline.head();
+        this.head = head;
     }
 
     ByteString fingerprint(CommitState state, String path) {
@@ -68,16 +66,30 @@ final class Stages {
         Set<String> done = new HashSet<>();
         Set<OpenRollout.Builder> outdated = new LinkedHashSet<>();
         for (String path : records.takeEdited()) {
-            List<Pending> unit = done.contains(path) ? List.of() : Handovers.connected(records, path);
+            if (done.contains(path)) {
+                continue;
+            }
+            List<Pending> unit = Handovers.connected(records, path);
             unit.stream().skip(1).map(Records::path).forEach(done::add);
-            if (!unit.isEmpty() && unit.stream().noneMatch(Pending::hasOpen)) {
+            if (unit.isEmpty()) {
+                forgetIfGone(path);
+            } else if (unit.stream().noneMatch(Pending::hasOpen)) {
                 follow(unit);
                 roster.rollouts().stream()
-                        .filter(rollout -> hasOutdated(rollout, unit.get(0)))
+                        .filter(rollout -> hasOutdated(rollout, path))
                         .forEach(outdated::add);
             }
         }
         outdated.forEach(this::releaseUncalled);
+    }
+
+    /** A path without a device can prove no correction. A removal that has failed the check can, by its revert. */
+    private void forgetIfGone(String path) {
+        roster.rollouts().stream()
+                .filter(rollout -> rollout.getWaves(rollout.getWave()).getFailed() > 0
+                        && rollout.getCheckError().isEmpty()
+                        && records.result(path) == null)
+                .forEach(rollout -> roster.setFailed(rollout, path, false));
     }
 
     private void follow(List<Pending> unit) {
@@ -88,16 +100,18 @@ final class Stages {
                 .anyMatch(row -> row.getStage().getRollout() != number
                         || !isAtHead(row, row.getStage().getState()));
         boolean isChanged = differs && unit.stream().noneMatch(row -> isMoving(row, differs));
+        // A halt holds the wave of its cause's partner, and would wait for itself.
+        boolean movesCause = unit.size() > 1 && unit.stream().anyMatch(row -> roster.isCause(Records.path(row)));
         for (Pending row : unit) {
             Stage.Builder stage = row.getStage().toBuilder()
                     .setExempt(isExempt)
                     .setMoving(isMoving(row, differs))
                     .setChanged(isChanged);
             OpenRollout.Builder rollout = roster.rollout(stage.getRollout());
-            boolean isReached = rollout == null || stage.getWave() <= rollout.getWave();
+            boolean isReached = rollout == null || movesCause || stage.getWave() <= rollout.getWave();
             boolean leaves = (isChanged && isReached) || (isExempt && !stage.getCalled());
             // A failing canary that is edited has failed. Otherwise each further commit would get a new canary.
-            if (rollout != null && stage.getAwaited() && stage.getCalled() && (leaves || row.getWaits())) {
+            if (rollout != null && stage.getCalled() && ((stage.getAwaited() && leaves) || row.getWaits())) {
                 roster.setFailed(rollout, Records.path(row), true);
                 stage.clearAwaited();
             }
@@ -116,14 +130,20 @@ final class Stages {
                 || (isHandedOver && (row.getError().isEmpty() || !differs));
     }
 
-    /** Returns whether a read has changed that only this roll-out has revealed. Its uncalled targets may be about to make it too. */
-    private boolean hasOutdated(OpenRollout.Builder rollout, Pending row) {
-        String path = Records.path(row);
+    /**
+     * Returns whether a called target no longer stands for the uncalled ones. Either it is a canary that gets another state past the waves,
+     * or a read has changed that only this roll-out has revealed, and that the others may be about to make too.
+     */
+    private boolean hasOutdated(OpenRollout.Builder rollout, String path) {
+        Pending row = Objects.requireNonNull(records.pending(path));
         Result last = isUncalled(rollout, row) || roster.member(rollout.getNumber(), path) == null
                 ? null
                 : records.result(path);
-        return last != null
-                && last.getReadsList().stream()
+        if (last == null || head.isSameFor(path, last)) {
+            return false;
+        }
+        return (rollout.getWave() == 0 && row.getStage().getExempt())
+                || last.getReadsList().stream()
                         .anyMatch(read ->
                                 !head.isSame(read) && records.readFrom(read.getRead(), path) > rollout.getSequence());
     }
@@ -144,6 +164,7 @@ final class Stages {
 
     /** Lets the targets that a roll-out has not called begin anew. */
     void releaseUncalled(OpenRollout.Builder rollout) {
+        rollout.setIsCutShort(true);
         pending(rollout, member -> true)
                 .filter(row -> !row.getStage().getCalled())
                 .forEach(this::release);
@@ -154,7 +175,7 @@ final class Stages {
         records.putStage(row, released(row.getStage().toBuilder()));
     }
 
-    private static Stage.Builder released(Stage.Builder stage) {
+    static Stage.Builder released(Stage.Builder stage) {
         return stage.clearRollout()
                 .clearWave()
                 .clearState()
@@ -176,7 +197,8 @@ final class Stages {
     void begun(Pending.Builder row, Assignment call) {
         if (records.hasWaves()) {
             Stage.Builder stage = row.getStageBuilder();
-            stage.setCalled(stage.getRollout() > 0)
+            (stage.getExempt() ? stage.setState(stage.getExemptState()) : stage.clearExemptState())
+                    .setCalled(stage.getRollout() > 0)
                     .setGiven(head.commit().sequence())
                     .setMoving(!call.destination().isEmpty());
         }
@@ -186,11 +208,9 @@ final class Stages {
     void repeats(Pending.Builder row, Stage old, Assignment call) {
         if (records.hasWaves()) {
             ByteString given = fingerprint(call.state(), call.path());
-            Stage.Builder stage = old.toBuilder().setState(old.getRollout() > 0 ? given : ByteString.EMPTY);
-            row.setStage(
-                    row.getTakeBack() > old.getGiven()
-                            ? stage
-                            : stage.setExemptState(old.getExempt() ? given : ByteString.EMPTY));
+            row.setStage(old.toBuilder()
+                    .setState(given)
+                    .setExemptState(isExemptionUsed(old) ? given : old.getExemptState()));
         }
     }
 
@@ -199,51 +219,16 @@ final class Stages {
         if (records.hasWaves()) {
             next.getStageBuilder()
                     .setGiven(old.getGiven())
-                    .setExemptState(next.getTakeBack() > 0 ? old.getExemptState() : ByteString.EMPTY);
+                    .setExemptState(isExemptionUsed(old) ? ByteString.EMPTY : old.getExemptState());
             if (!old.getAwaited()) {
                 roster.rollouts().forEach(rollout -> roster.setFailed(rollout, path, false));
             }
         }
     }
 
-    /**
-     * Exempts the state to which a rollback returns a target. If the target holds another change, that is the state before the undone
-     * commit, which the head has only when the other change is undone too.
-     */
-    void rolledBack(Pending.Builder row, String path, Step rollback) {
-        if (!records.hasWaves()) {
-            return;
-        }
-        Stage.Builder stage = row.getStageBuilder();
-        long undone = rollback.after().commit().rollsBack();
-        CommitState without = timeline.at(undone - 1);
-        if (wasAllowed(stage, path, rollback.before())) {
-            stage.setExemptState(fingerprint(rollback.after(), path));
-        } else if (without != null && undone <= Math.max(row.getSince() - 1, stage.getGiven())) {
-            stage.setExemptState(fingerprint(without, path));
-        }
-        // A canary that has lost all of its change neither halts nor proves anything.
-        for (OpenRollout.Builder rollout : roster.rollouts()) {
-            Member member = roster.member(rollout.getNumber(), path);
-            CommitState before = member == null || member.getSince() == 0 ? null : timeline.at(member.getSince() - 1);
-            if (before != null
-                    && undone <= rollout.getSequence()
-                    && fingerprint(before, path).equals(fingerprint(head, path))) {
-                roster.put(rollout, path, null);
-                if (stage.getRollout() == rollout.getNumber()) {
-                    released(stage);
-                }
-            }
-        }
-    }
-
-    /** Returns whether a target has been called with a state, or needs no wave for it. */
-    private boolean wasAllowed(StageOrBuilder stage, String path, CommitState state) {
-        Result last = records.result(path);
-        ByteString fingerprint = fingerprint(state, path);
-        return fingerprint.equals(stage.getExemptState())
-                || (stage.getCalled() && fingerprint.equals(stage.getState()))
-                || (state.isSameFor(path, last) && (last == null || last.getDroppedCount() == 0));
+    /** Returns whether the exempt state is that of the call which has ended, and not one that was exempted during the call. */
+    private static boolean isExemptionUsed(Stage stage) {
+        return stage.getExempt() && stage.getExemptState().equals(stage.getState());
     }
 
     /** Carries the roll-outs across a change of the schema: a rekeying changes no state, and a text may quote a new secret. */

@@ -10,8 +10,10 @@ import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.DetachedNode;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.rollout.WavePlan.WaveValue;
 import io.revtree.ledger.LedgerProtos.Result;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The field by which the targets of a roll-out are ordered, in one state of the tree. Immutable. */
@@ -30,11 +32,11 @@ final class WaveField {
     WaveField(String name, TargetPattern pattern, CommitState state) {
         this.field = name.isEmpty() ? null : FieldPath.parse(name);
         this.state = state;
-        this.types = ValueTypes.of(state.schema());
+        this.types = ValueTypes.of(state.nextSchema());
         if (field == null) {
             return;
         }
-        for (Descriptor type : state.tree().types(pattern.pattern())) {
+        for (Descriptor type : Tree.types(state.nextSchema().root(), pattern.pattern())) {
             NestedValue place = NestedValue.of(types, DynamicMessage.getDefaultInstance(type))
                     .refusingChildren(field)
                     .at(field);
@@ -47,12 +49,19 @@ final class WaveField {
 
     /** Returns the value of a target. A removed one has that of its applied state. */
     WaveValue of(String path, Records records) {
-        Message node = field == null ? null : state.<@Nullable Message>unlessDamaged(() -> node(path, records), null);
-        NestedValue place = field == null || node == null
-                ? null
-                : NestedValue.of(types, node).at(field);
-        Object value = place == null ? null : place.value();
-        if (place == null || value == null) {
+        try {
+            Message node = field == null ? null : node(path, records);
+            return field == null || node == null
+                    ? WaveValue.UNSET
+                    : valueAt(NestedValue.of(types, node).at(field));
+        } catch (InvalidPathException e) {
+            return WaveValue.UNSET; // free JSON of another shape
+        }
+    }
+
+    private static WaveValue valueAt(NestedValue place) {
+        Object value = place.value();
+        if (value == null) {
             return WaveValue.UNSET;
         } else if (value instanceof EnumValueDescriptor constant) {
             return new WaveValue(constant.getNumber(), place.text());
@@ -64,7 +73,8 @@ final class WaveField {
 
     private @Nullable Message node(String path, Records records) {
         if (state.has(path)) {
-            return state.tree().readOwn(path);
+            return state.unlessDamaged(() -> Optional.of(state.tree().readOwn(path)), Optional.<Message>empty())
+                    .orElse(null);
         }
         Result last = records.result(path);
         return last == null

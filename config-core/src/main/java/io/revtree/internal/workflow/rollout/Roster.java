@@ -93,11 +93,19 @@ public final class Roster {
         return member != null && member.getFailed();
     }
 
-    /** Sets whether a target has failed in a roll-out, if it is a member. */
+    /** Returns whether a target has failed in the present wave of a halted roll-out. */
+    public boolean isCause(String path) {
+        return rollouts().stream().filter(Holds::isHalted).anyMatch(rollout -> {
+            Member member = member(rollout.getNumber(), path);
+            return member != null && member.getFailed() && member.getWave() == rollout.getWave();
+        });
+    }
+
+    /** Sets whether a target has failed, if it is in a wave of a roll-out. The old path of a move counts from its failure on. */
     public void setFailed(OpenRollout.Builder rollout, String path, boolean hasFailed) {
         Member member = member(rollout.getNumber(), path);
-        if (member != null && member.getFailed() != hasFailed) {
-            put(rollout, path, member.toBuilder().setFailed(hasFailed));
+        if (member != null && member.getFailed() != hasFailed && member.getWave() < rollout.getWavesCount()) {
+            put(rollout, path, member.toBuilder().setFailed(hasFailed).setCounts(true));
             if (member.getWave() == rollout.getWave()) {
                 rollout.clearSoakSince(); // a late success needs the whole soak
             }

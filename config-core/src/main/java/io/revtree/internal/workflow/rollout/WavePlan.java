@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -53,7 +53,11 @@ public final class WavePlan {
     /** Returns the waves for targets that are given in the order of their paths. */
     public static List<List<Unit>> of(WaveSizes sizes, List<Unit> units) {
         List<Unit> ordered = ordered(units);
-        Set<Integer> ends = sizes.ends(units.size());
+        NavigableSet<Integer> ends = sizes.ends(units.size());
+        int widest = startOfWidestChange(ordered);
+        if (widest >= ends.first()) {
+            ends.add(widest + ends.first()); // removals or other values have used up the first wave
+        }
         List<List<Unit>> waves = new ArrayList<>();
         int from = 0;
         for (int to = 1; to <= ordered.size(); to++) {
@@ -65,6 +69,20 @@ public final class WavePlan {
             }
         }
         return waves;
+    }
+
+    private static int startOfWidestChange(List<Unit> ordered) {
+        List<Cohort> cohorts = ordered.stream()
+                .map(unit -> new Cohort(WaveValue.UNSET, unit.kind, unit.since))
+                .toList();
+        return cohorts.stream()
+                .filter(cohort -> cohort.kind != Kind.REPETITION)
+                .collect(Collectors.groupingBy(cohort -> cohort, LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .map(widest -> cohorts.indexOf(widest.getKey()))
+                .orElse(0);
     }
 
     /**

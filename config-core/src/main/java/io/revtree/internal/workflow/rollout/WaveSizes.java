@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,8 +63,8 @@ public final class WaveSizes {
     }
 
     /** Returns the numbers of targets after which a wave ends. A size that is not above the earlier ones makes no wave. */
-    public Set<Integer> ends(int targets) {
-        Set<Integer> ends = new TreeSet<>();
+    public NavigableSet<Integer> ends(int targets) {
+        NavigableSet<Integer> ends = new TreeSet<>();
         int end = 0;
         for (Size size : sizes) {
             end = Math.max(end, size.of(targets));

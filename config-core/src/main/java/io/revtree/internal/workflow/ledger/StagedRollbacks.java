@@ -1,0 +1,92 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.internal.tree.diff.ChangedFields;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.ledger.LedgerProtos.Member;
+import io.revtree.ledger.LedgerProtos.OpenRollout;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.ledger.LedgerProtos.Stage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The exemption of rollbacks from the waves, which must carry no change that a target has yet to get by a wave. Not thread-safe. */
+final class StagedRollbacks {
+
+    private final Records records;
+    private final Timeline timeline;
+    private final Stages stages;
+
+    /** The answers of {@link #restoresSkipped} by its two sequences, which most targets of a rollback share. */
+    private final Map<List<Long>, Boolean> restoring = new HashMap<>();
+
+    StagedRollbacks(Records records, Timeline timeline, Stages stages) {
+        this.records = records;
+        this.timeline = timeline;
+        this.stages = stages;
+    }
+
+    /** Notes that a rollback has changed a pending target. */
+    void follow(Pending.Builder row, String path, Step rollback) {
+        if (records.hasWaves()) {
+            CommitState safe = safeState(row, path, rollback);
+            if (safe != null) {
+                row.getStageBuilder().setExemptState(stages.fingerprint(safe, path));
+            }
+            records.roster().rollouts().stream()
+                    .filter(rollout -> rollback.after().commit().rollsBack() <= rollout.getSequence())
+                    .forEach(rollout -> leaveIfUndone(rollout, row.getStageBuilder(), path));
+        }
+    }
+
+    /**
+     * Returns the state that needs no wave; null if the target never got the undone commit. For a target that holds another change, the head
+     * has that state only when the other change is undone too.
+     */
+    private @Nullable CommitState safeState(Pending.Builder row, String path, Step rollback) {
+        Result last = records.result(path);
+        long undone = rollback.after().commit().rollsBack();
+        long recorded = last == null ? row.getSince() - 1 : last.getGiven();
+        if (Math.max(recorded, row.getStage().getGiven()) < undone) {
+            return null;
+        }
+        long since = last == null || recorded < undone ? row.getSince() : last.getSince();
+        CommitState beforeCall = since > 0 && since < undone ? timeline.at(since - 1) : null;
+        if (beforeCall != null && restoresSkipped(beforeCall, rollback)) {
+            return beforeCall;
+        }
+        return wasAllowed(row.getStage(), path, last, rollback.before()) ? rollback.after() : timeline.at(undone - 1);
+    }
+
+    /** Returns whether a rollback restores a value that came after a state. The rollback of a correction restores the mistake. */
+    private boolean restoresSkipped(CommitState had, Step rollback) {
+        Tree restored = rollback.after().tree();
+        return restoring.computeIfAbsent(
+                List.of(had.commit().sequence(), rollback.sequence()),
+                unknown -> new ChangedFields(had.tree(), restored)
+                        .overlaps(new ChangedFields(rollback.before().tree(), restored)));
+    }
+
+    /** Returns whether a target has been called with a state, or needs no wave for it. */
+    private boolean wasAllowed(Stage stage, String path, @Nullable Result last, CommitState state) {
+        ByteString fingerprint = stages.fingerprint(state, path);
+        return fingerprint.equals(stage.getExemptState())
+                || (stage.getCalled() && fingerprint.equals(stage.getState()))
+                || (state.isSameFor(path, last) && (last == null || last.getDroppedCount() == 0));
+    }
+
+    /** A canary that has lost all of its change neither halts nor proves anything. */
+    private void leaveIfUndone(OpenRollout.Builder rollout, Stage.Builder stage, String path) {
+        Member member = records.roster().member(rollout.getNumber(), path);
+        CommitState before = member == null || member.getSince() == 0 ? null : timeline.at(member.getSince() - 1);
+        if (before != null && stages.fingerprint(before, path).equals(stages.fingerprint(timeline.head(), path))) {
+            records.roster().put(rollout, path, null);
+            if (stage.getRollout() == rollout.getNumber()) {
+                Stages.released(stage);
+            }
+        }
+    }
+}
