@@ -59,8 +59,10 @@ class DemonstrationIT {
                         "! /devices/onu-07-11 vlan = 5000: ",
                         "\tAnna\tMove to the business VLAN",
                         "simulated-devices: 1000 of 1000 applied",
+                        "simulated-devices: 980 targets",
                         " was taken back by commit ",
-                        "--field vlan\n300\n",
+                        "the check failed",
+                        "# Only /devices/onu-01-00 got the change",
                         "--store rocksdb:here/store",
                         "demo --page",
                         "docs/tutorial.md")

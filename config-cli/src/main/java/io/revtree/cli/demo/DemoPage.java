@@ -56,6 +56,7 @@ final class DemoPage {
 
     private final Terminal terminal;
     private final Output out;
+    private final SimulatedDevices simulated = new SimulatedDevices();
 
     /** Time by which the next commit is backdated. */
     private volatile Duration age = Duration.ZERO;
@@ -79,7 +80,7 @@ final class DemoPage {
                 KvStore store = KvStores.open("memory:");
                 PrivateFolder folder = PrivateFolder.create(terminal);
                 ConfigRoot root = network(store, Keyring.generate(folder.path().resolve("key")));
-                Reconciler devices = SimulatedDevices.start(root)) {
+                Reconciler devices = simulated.start(root)) {
             TokenFile tokens = new TokenFile(folder.path().resolve("tokens"));
             String writer = tokens.add("Ben", Role.WRITE);
             String reader = tokens.add("Rita", Role.READ);
@@ -91,7 +92,7 @@ final class DemoPage {
             out.line("Ben\twrite\t" + writer);
             out.line("Rita\tread\t" + reader);
             out.line(
-                    "# The devices are simulated. Each change takes some seconds to reach them; Reconcilers shows how far it is.");
+                    "# The devices are simulated. Each change reaches them in waves; Reconcilers shows how far it is.");
             out.flush();
             if (terminal.hasReader()) {
                 DesktopBrowser.open(page, terminal.environment());
@@ -139,7 +140,7 @@ final class DemoPage {
         age = Duration.ofHours(3);
         by(root, "night shift", "The customer left").remove("/devices/onu-20-48");
         age = Duration.ZERO;
-        SimulatedDevices.install(root);
+        simulated.install(root);
         rollOut(root);
         return root;
     }

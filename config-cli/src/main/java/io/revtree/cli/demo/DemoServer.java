@@ -11,8 +11,6 @@ import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
 import io.revtree.service.text.Text;
 import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -21,9 +19,9 @@ import java.util.function.Consumer;
  *
  * @param url the URL of the server, which listens on the loopback interface
  * @param token the token of {@link #USER}
- * @param vlans the VLAN that each simulated device has received, by path
+ * @param devices the devices that the reconciler configures
  */
-record DemoServer(String url, String token, Map<String, Integer> vlans) {
+record DemoServer(String url, String token, SimulatedDevices devices) {
 
     static final String USER = "Ben";
 
@@ -32,16 +30,16 @@ record DemoServer(String url, String token, Map<String, Integer> vlans) {
         // The log of every request and call would bury the output of the commands.
         System.setProperty("org.slf4j.simpleLogger.log.io.revtree.server", "error");
         System.setProperty("org.slf4j.simpleLogger.log.io.revtree.reconciler", "error");
-        Map<String, Integer> vlans = new ConcurrentHashMap<>();
+        SimulatedDevices devices = new SimulatedDevices();
         try (PrivateFolder folder = PrivateFolder.create(terminal);
                 OpenTree tree = OpenTree.load(files.storeUrl(), StoreAddress.MAIN, "", null, new ConfigObserver() {});
-                Reconciler devices = SimulatedDevices.startQuick(tree.root(), vlans)) {
+                Reconciler reconciler = devices.startQuick(tree.root())) {
             TokenFile tokens = new TokenFile(folder.path().resolve("tokens"));
             String token = tokens.add(USER, Role.WRITE);
             try (RevtreeServer server =
                     RevtreeServer.builder(tree.root()).port(0).tokens(tokens).start()) {
-                SimulatedDevices.awaitArrival(tree.root(), devices);
-                part.accept(new DemoServer("http://" + server.uri().getAuthority(), token, vlans));
+                SimulatedDevices.awaitArrival(tree.root(), reconciler);
+                part.accept(new DemoServer("http://" + server.uri().getAuthority(), token, devices));
             }
         } catch (IOException e) {
             throw new CommandFault("the server of the demonstration cannot be started: " + Text.reason(e), e);

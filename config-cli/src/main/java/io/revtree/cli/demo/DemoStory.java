@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The visible part of the demonstration, which must fit on two screens: four changes of one device, of which two stay. */
+/** The visible part of the demonstration, which must fit on two screens: four changes, of which two stay. */
 final class DemoStory {
 
     static final String DEVICE = "/devices/onu-07-11";
@@ -17,7 +17,9 @@ final class DemoStory {
 
     static final int GOOD_VLAN = 300;
 
-    private static final int RESERVED_VLAN = SimulatedDevices.VLAN_MAX + 10;
+    private static final String ADAPTER = "/adapters/onu-g4";
+    private static final String HARMFUL = "config.retries=" + 5 * SimulatedDevices.RETRIES_MAX;
+    private static final String CANARY = "/devices/onu-01-00";
     private static final int SHORT_ID_CHARS = 12;
 
     private final DemoFolder files;
@@ -34,7 +36,8 @@ final class DemoStory {
         refuseMistake();
         showAuthor();
         DemoServer.during(files, shell.terminal(), server -> {
-            shell.say("3. A reconciler brings each commit to the devices, which are simulated here.");
+            shell.say("3. A reconciler brings each commit to the simulated devices, in waves of "
+                    + SimulatedDevices.WAVES + " with a health check.");
             shell.line("# It runs in this process, with a server at which " + DemoServer.USER + " is logged in.");
             shell.type("export REVTREE_STORE= REVTREE_SERVER=" + server.url());
             DemoShell client = shell.with(
@@ -74,31 +77,34 @@ final class DemoStory {
         expect(
                 "the VLAN that has arrived at the device",
                 GOOD_VLAN,
-                server.vlans().get(DEVICE));
+                server.devices().vlanOf(DEVICE));
     }
 
     private static void rollBackChange(DemoShell client, DemoServer server) {
         String before = DemoChecks.contentHash(client, "main");
-        client.say("4. The rules allow VLAN " + RESERVED_VLAN
-                + ", but the device fails on it. The commit takes itself back.");
+        client.say("4. One value that 980 devices share does harm. It stops at its canary, and takes itself back.");
+        client.show("set", ADAPTER, HARMFUL, "--dry-run");
         String commit = client.show(
                 "set",
-                DEVICE,
-                "vlan=" + RESERVED_VLAN,
+                ADAPTER,
+                HARMFUL,
                 "-m",
-                "Try a free VLAN",
+                "Retry more",
                 "--confirm-within",
                 "5m",
                 "--confirm-when-applied",
                 SimulatedDevices.NAME);
         client.showRefused("unconfirmed", "--wait", commit.substring(0, SHORT_ID_CHARS));
-        client.show("log", "-n", "3");
-        expect("the VLAN after the rollback", String.valueOf(GOOD_VLAN), client.show("get", DEVICE, "--field", "vlan"));
         expect("the content hash after the rollback", before, DemoChecks.contentHash(client, "main"));
         client.run("status", "--wait", "main");
         expect(
+                "the devices that got the change",
+                Map.of(CANARY, false),
+                server.devices().overloaded());
+        expect(
                 "the VLAN of the device after the rollback",
                 GOOD_VLAN,
-                server.vlans().get(DEVICE));
+                server.devices().vlanOf(DEVICE));
+        client.line("# Only " + CANARY + " got the change, and it is healthy again.");
     }
 }

@@ -4,16 +4,18 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.Target;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
-/** The simulated devices of both demonstrations, and the reconcilers that bring changes to them. */
+/** The simulated devices of both demonstrations, and the reconcilers that bring changes to them. Thread-safe. */
 final class SimulatedDevices {
 
     /** The device that answers only the fourth call for each change. */
@@ -22,18 +24,24 @@ final class SimulatedDevices {
     /** The highest VLAN that the devices take. The tree's rules allow more. */
     static final int VLAN_MAX = 4000;
 
+    /** The most retries in an adapter that leave its devices healthy. They accept more. */
+    static final int RETRIES_MAX = 100;
+
+    static final String WAVES = "1,10%,100%";
     static final String NAME = "simulated-devices";
 
     private static final int FAILING_ATTEMPTS = 3;
     private static final int CALL_MILLIS_MIN = 2_000;
     private static final int CALL_MILLIS_MAX = 4_000;
+    private static final Duration SOAK = Duration.ofSeconds(8);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private SimulatedDevices() {}
+    private final Map<String, Integer> vlans = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> overloaded = new ConcurrentHashMap<>();
 
     /** Gives all devices the present state without delay, so that later changes have an applied state to differ from. */
-    static void install(ConfigRoot root) {
-        try (Reconciler reconciler = start(root, 256, SimulatedDevices::readAdapter)) {
+    void install(ConfigRoot root) {
+        try (Reconciler reconciler = builder(root).concurrency(256).start(this::apply)) {
             awaitArrival(root, reconciler);
         }
     }
@@ -52,49 +60,78 @@ final class SimulatedDevices {
         }
     }
 
-    /** Starts a reconciler for devices that answer at once. Each device puts the VLAN that it has accepted into a map, under its path. */
-    static Reconciler startQuick(ConfigRoot root, Map<String, Integer> vlans) {
-        return start(root, 32, target -> {
-            refuseReservedVlan(target);
-            vlans.put(target.path(), (Integer) field(target, "vlan"));
-        });
+    /** Starts a reconciler for devices that answer at once. */
+    Reconciler startQuick(ConfigRoot root) {
+        return inWaves(root).start(this::apply);
     }
 
     /** Starts a reconciler for devices that a person can watch: each call takes some seconds, and some calls fail. */
-    static Reconciler start(ConfigRoot root) {
-        return start(root, 32, SimulatedDevices::apply);
+    Reconciler start(ConfigRoot root) {
+        return inWaves(root).soak(SOAK).tolerate(1).start(this::applySlowly);
     }
 
-    private static Reconciler start(ConfigRoot root, int concurrency, Driver<Message> driver) {
+    private Reconciler.Builder<Message> inWaves(ConfigRoot root) {
+        return builder(root).concurrency(32).waves(WAVES).check(this::check);
+    }
+
+    private static Reconciler.Builder<Message> builder(ConfigRoot root) {
         return Reconciler.builder(root, NAME, "/devices/*", Message.class)
                 .instance("revtree demo")
-                .concurrency(concurrency)
                 .backoff(Duration.ofSeconds(5), Duration.ofSeconds(20))
-                .collectGarbage(false)
-                .start(driver);
+                .collectGarbage(false);
     }
 
-    private static void apply(Target<Message> target) throws IOException, InterruptedException {
-        readAdapter(target);
+    /** Returns the VLAN that a device has accepted last. */
+    @Nullable
+    Integer vlanOf(String path) {
+        return vlans.get(path);
+    }
+
+    /** Returns the devices that have ever been overloaded, with whether they still are. */
+    Map<String, Boolean> overloaded() {
+        return Map.copyOf(overloaded);
+    }
+
+    private void applySlowly(Target<Message> target) throws IOException, InterruptedException {
         Thread.sleep(ThreadLocalRandom.current().nextLong(CALL_MILLIS_MIN, CALL_MILLIS_MAX));
         if (target.path().equals(UNRELIABLE) && target.attempt() <= FAILING_ATTEMPTS) {
             throw new IOException("simulated device: no answer on the management channel");
         }
-        refuseReservedVlan(target);
+        apply(target);
     }
 
-    private static void refuseReservedVlan(Target<Message> target) {
-        if (!target.isRemoved() && field(target, "vlan") instanceof Integer vlan && vlan > VLAN_MAX) {
+    private void apply(Target<Message> target) {
+        if (target.isRemoved()) {
+            return;
+        }
+        int vlan = (Integer) field(target, "vlan");
+        if (vlan > VLAN_MAX) {
             throw new PermanentFailure("simulated device: VLAN " + vlan + " is reserved; choose one up to " + VLAN_MAX);
+        }
+        vlans.put(target.path(), vlan);
+        if (retries(target) > RETRIES_MAX) {
+            overloaded.put(target.path(), true);
+        } else {
+            overloaded.replace(target.path(), false);
+        }
+    }
+
+    private void check(List<String> paths) throws IOException {
+        if (paths.stream().anyMatch(path -> overloaded.getOrDefault(path, false))) {
+            throw new IOException("retries flood the line");
         }
     }
 
     /** Reads the adapter of a device, so that a change of the adapter makes its devices due. */
-    private static void readAdapter(Target<Message> target) {
-        if (!target.isRemoved() && field(target, "adapter") instanceof String adapter && !adapter.isEmpty()) {
-            Message unused =
-                    target.view().get(ConfigPath.parse("/adapters").key(adapter).toString());
-        }
+    private static int retries(Target<Message> target) {
+        return field(target, "adapter") instanceof String adapter
+                        && !adapter.isEmpty()
+                        && target.view()
+                                        .getField(ConfigPath.format("/adapters/{}", adapter), "config.retries")
+                                        .value()
+                                instanceof Integer retries
+                ? retries
+                : 0;
     }
 
     private static Object field(Target<Message> target, String name) {

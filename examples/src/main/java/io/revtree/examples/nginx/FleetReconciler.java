@@ -9,7 +9,6 @@ import java.nio.file.Path;
 
 /** The program that keeps one nginx running for each server of a tree. Its arguments are the store's URL and a folder for nginx. */
 final class FleetReconciler {
-
     public static void main(String[] args) throws InterruptedException {
         ConfigRoot root = ConfigRoot.load(KvStores.open(args[0]), Fleet.getDefaultInstance());
         Runtime.getRuntime().addShutdownHook(new Thread(start(root, Path.of(args[1]))::close));
@@ -17,7 +16,8 @@ final class FleetReconciler {
     }
 
     static Reconciler start(ConfigRoot root, Path folder) {
-        return Reconciler.builder(root, "nginx", "/servers/*", Server.class).start(target -> {
+        var builder = Reconciler.builder(root, "nginx", "/servers/*", Server.class);
+        return builder.waves("1,100%").check(new PageCheck(folder)).start(target -> {
             Nginx nginx = Renaming.nginxOf(target, folder);
             if (target.isRemoved()) {
                 nginx.stop();

@@ -60,8 +60,7 @@ final class Nginx {
         String failure = master.isEmpty() ? run("-c", "nginx.conf") : run("-c", "nginx.conf", "-s", "reload");
         // A reload is only a signal. The old workers answer until they end, and stay if it fails, as with a port that
         // is in use.
-        while (failure == null
-                && (oldWorkers.stream().anyMatch(ProcessHandle::isAlive) || !id.equals(servedId(server)))) {
+        while (failure == null && (oldWorkers.stream().anyMatch(ProcessHandle::isAlive) || !id.equals(servedId()))) {
             Thread.sleep(POLL_MILLIS);
             failure = emergency(log).orElse(null);
         }
@@ -114,12 +113,17 @@ final class Nginx {
         }
     }
 
-    private static String servedId(Server server) throws IOException {
-        URI uri = URI.create("http://127.0.0.1:" + server.getPort() + NginxConfig.ID_PATH);
+    /** Prepares a request at the port that the server was given last. The tree may have a newer one, which a wave holds. */
+    URLConnection request(String path) throws IOException {
+        URI uri = URI.create("http://" + NginxConfig.address(Files.readString(prefix.resolve("nginx.conf"))) + path);
         URLConnection request = uri.toURL().openConnection(Proxy.NO_PROXY);
         request.setRequestProperty("Connection", "close");
         request.setReadTimeout(10_000);
-        try (InputStream body = request.getInputStream()) {
+        return request;
+    }
+
+    private String servedId() throws IOException {
+        try (InputStream body = request(NginxConfig.ID_PATH).getInputStream()) {
             return new String(body.readAllBytes(), UTF_8);
         }
     }

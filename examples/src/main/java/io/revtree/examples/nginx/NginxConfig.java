@@ -44,6 +44,11 @@ final class NginxConfig {
         return TEMPLATE.formatted(server.getPort(), ID_PATH, id, expires, headers, quoted(server.getText() + "\n"));
     }
 
+    /** Returns the host and the port at which a configuration listens. */
+    static String address(String config) {
+        return config.replaceFirst("(?s).*?listen (.*?);.*", "$1");
+    }
+
     /** Quotes a value, so that it cannot add directives. */
     private static String quoted(String value) {
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,11 +109,9 @@ class FleetReconcilerTest {
     void aRefusedConfigurationShowsWithTheWordsOfNginxAndLeavesTheServerRunning() throws Exception {
         root.update("/profiles/public", profile("public", "soon"));
 
-        for (String name : List.of("shop", "blog")) {
-            assertThat(await(name, State.FAILED).error()).contains("\"expires\" directive invalid value");
-            assertThat(get(name)).contains(ONE_HOUR);
-        }
-        assertThat(root.reconcilers().status("nginx").failing()).isEqualTo(2);
+        assertThat(await("blog", State.FAILED).error()).contains("\"expires\" directive invalid value");
+        assertThat(await("shop", State.DUE).held()).contains("halt");
+        assertThat(List.of(get("shop"), get("blog"))).allMatch(answer -> answer.contains(ONE_HOUR));
 
         root.update("/profiles/public", profile("public", "1d"));
         awaitArrival();
@@ -137,14 +138,30 @@ class FleetReconcilerTest {
         assertThat(List.of(get("shop"), get("blog"), get("admin"))).allMatch(answer -> answer.contains(ONE_DAY));
     }
 
-    /** Makes a commit that the servers are to confirm, and returns its outcome once that has arrived. */
+    @Test
+    void anAcceptedConfigurationThatFailsTheCheckIsTakenBackFromItsCanary() throws Exception {
+        TargetStatus shop = await("shop", State.APPLIED);
+
+        DeadlineStatus end = change(edits -> edits.setField("/profiles/public", "headers.Content-Encoding", "gzip"));
+
+        assertThat(end.state()).isEqualTo(DeadlineStatus.State.TAKEN_BACK);
+        assertThat(end.reason()).contains("a browser cannot read the page of /servers/blog");
+        assertThat(get("blog")).doesNotContain("gzip");
+        assertThat(await("shop", State.APPLIED)).isEqualTo(shop);
+    }
+
     private DeadlineStatus changeBothProfiles(String publicExpires) throws InterruptedException {
-        root.reconcilers().pause("nginx", "test"); // until the id of the commit is known
-        Deadline deadline = new Deadline(Duration.ofMinutes(5), "nginx");
-        root.with(CommitOptions.standard().deadline(deadline)).transactVoid(edits -> {
+        return change(edits -> {
             edits.setField("/profiles/public", "expires", publicExpires);
             edits.setField("/profiles/private", "expires", "1d");
         });
+    }
+
+    /** Makes a commit that the servers are to confirm, and returns its outcome once that has arrived. */
+    private DeadlineStatus change(Consumer<ConfigTransaction> edits) throws InterruptedException {
+        root.reconcilers().pause("nginx", "test"); // until the id of the commit is known
+        Deadline deadline = new Deadline(Duration.ofMinutes(5), "nginx");
+        root.with(CommitOptions.standard().deadline(deadline)).transactVoid(edits);
         String commit = root.head().commit().id().toString();
         root.reconcilers().resume("nginx");
         long began = System.nanoTime();
@@ -174,9 +191,11 @@ class FleetReconcilerTest {
     void serversThatSwapTheirNamesKeepRunning() throws Exception {
         List<Long> before = List.of(pid("shop"), pid("blog"));
 
-        root.move("/servers/shop", "/servers/spare");
-        root.move("/servers/blog", "/servers/shop");
-        root.move("/servers/spare", "/servers/blog");
+        ConfigBranch swap = root.branch("swap", "main"); // on main, each move would have to wait for the one before
+        swap.move("/servers/shop", "/servers/spare");
+        swap.move("/servers/blog", "/servers/shop");
+        swap.move("/servers/spare", "/servers/blog");
+        root.merge("swap", "main");
         awaitArrival();
 
         assertThat(List.of(pid("blog"), pid("shop"))).isEqualTo(before);
