@@ -230,6 +230,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     OpenProposals.goals(),
                     RedisReach.goals(),
                     RedisReconcilers.goals(),
+                    RedisWaves.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     WRITERS.stream(),

@@ -69,10 +69,15 @@ final class ReconciledDepot implements AutoCloseable {
 
     /** Connects to the store, opens the tree and starts the reconciler. */
     void start(int concurrency) {
+        start(concurrency, "none");
+    }
+
+    void start(int concurrency, String waves) {
         KvStore store = KvStores.open(server.url());
         ConfigRoot root = ConfigRoot.load(store, Depot.getDefaultInstance());
         Reconciler reconciler = Reconciler.builder(root, NAME, LINES, Line.class)
                 .concurrency(concurrency)
+                .waves(waves)
                 .collectGarbage(false)
                 .start(target -> {
                     lastCallNanos = System.nanoTime();

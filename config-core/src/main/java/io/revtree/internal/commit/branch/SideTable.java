@@ -10,6 +10,7 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.prolly.Difference;
 import io.revtree.internal.tree.prolly.MapEntry;
 import io.revtree.internal.tree.walk.LazyStreams;
+import io.revtree.internal.util.collection.EditOwner;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Objects;
@@ -27,6 +28,9 @@ public final class SideTable<M extends Message> {
     private final Container stored;
 
     private Container rows;
+
+    /** Lets a series of edits work in place; null once the rows have been shown to anybody. */
+    private @Nullable EditOwner owner;
 
     public SideTable(Tree tree, int fieldNumber, Class<M> type) {
         this.tree = tree;
@@ -73,21 +77,26 @@ public final class SideTable<M extends Message> {
     public void putUnchecked(String key, @Nullable M row) {
         Key at = key(key);
         Node old = rows.get(at);
+        owner = owner == null ? new EditOwner() : owner;
         if (row == null) {
-            rows = old == null ? rows : rows.remove(at, null);
+            rows = old == null ? rows : rows.remove(at, owner);
             return;
         }
         Node node = empty.withOwn(row.toByteArray());
         if (old == null) {
-            rows = rows.insert(at, node, null);
+            rows = rows.insert(at, node, owner);
         } else if (!old.ownEquals(node)) {
-            rows = rows.replace(at, node, null);
+            rows = rows.replace(at, node, owner);
         }
+    }
+
+    public void clear() {
+        rows = tree.emptied().root().containerOrEmpty(field);
     }
 
     /** Returns all records by key. Later edits do not show in this lazy stream. */
     public Stream<M> all() {
-        return rows(LazyStreams.of(rows.entries(null)));
+        return rows(LazyStreams.of(shown().entries(null)));
     }
 
     /** Returns the records whose keys begin with a prefix and are greater than a text, as {@link #all} does. */
@@ -101,8 +110,8 @@ public final class SideTable<M extends Message> {
     }
 
     private Stream<M> within(Key prefix, Key after) {
-        return rows(
-                LazyStreams.of(rows.entries(after)).takeWhile(row -> row.key().startsWith(prefix)));
+        return rows(LazyStreams.of(shown().entries(after))
+                .takeWhile(row -> row.key().startsWith(prefix)));
     }
 
     /** Returns the first record whose key begins with a prefix and is greater than a text; null if there is none. */
@@ -124,7 +133,12 @@ public final class SideTable<M extends Message> {
     }
 
     public Tree writeTo(Tree other) {
-        return isEdited() ? other.withRoot(other.root().with(field, rows)) : other;
+        return isEdited() ? other.withRoot(other.root().with(field, shown())) : other;
+    }
+
+    private Container shown() {
+        owner = null;
+        return rows;
     }
 
     private Key keyOf(M row) {

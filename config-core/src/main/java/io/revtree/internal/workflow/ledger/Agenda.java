@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -108,11 +109,13 @@ public final class Agenda {
      * wave may be ill from the change of a newer roll-out.
      */
     public List<String> appliedUpTo(SoakedWave wave) {
-        return records.roster()
+        List<String> members = records.roster()
                 .members(wave.rollout)
                 .filter(member -> member.getWave() == wave.index
                         || (member.getWave() < wave.index && !isTriedAfter(wave.rollout, Roster.path(member))))
                 .map(Roster::path)
+                .toList();
+        return head.readingAhead(members, records)
                 .filter(path -> {
                     Pending row = records.pending(path);
                     Result last = records.result(path);
@@ -172,8 +175,15 @@ public final class Agenda {
     private Stream<Pending> heldOtherwise(Agenda earlier) {
         Stream<Pending> candidates = Objects.equals(holds.windowOpens(), earlier.holds.windowOpens())
                 ? earlier.holds.staging().getRolloutsList().stream()
-                        .filter(rollout -> !holds.holdsAlike(rollout.getNumber(), earlier.holds))
-                        .flatMap(rollout -> earlier.records.roster().members(rollout.getNumber()))
+                        .flatMap(rollout -> {
+                            IntPredicate waves = holds.wavesHeldOtherwise(rollout);
+                            return waves == null
+                                    ? Stream.empty()
+                                    : earlier.records
+                                            .roster()
+                                            .members(rollout.getNumber())
+                                            .filter(member -> waves.test(member.getWave()));
+                        })
                         .flatMap(member -> Stream.ofNullable(records.pending(Roster.path(member))))
                 : records.pending();
         return candidates.filter(row -> (holds.of(row) == null) != (earlier.holds.of(row) == null));

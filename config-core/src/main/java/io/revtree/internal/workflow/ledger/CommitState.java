@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class CommitState {
 
     private static final int READS_KEPT_MAX = 10_000;
+    private static final int READ_AT_ONCE = 256;
 
     private final Repository repository;
     private final CommitObject commit;
@@ -68,6 +71,23 @@ final class CommitState {
 
     Tree tree() {
         return tree;
+    }
+
+    /** Brings the nodes and the results of some targets into the cache, in a few calls of the store. */
+    void readAhead(List<String> paths, Records records) {
+        var unusedNodes = repository.reader().together(paths, this::digest);
+        var unusedRecords = repository.reader().together(paths, path -> records.result(path) != null);
+    }
+
+    /** Returns targets as a stream that reads ahead in batches, since the cache need not hold a whole fleet. */
+    Stream<String> readingAhead(List<String> paths, Records records) {
+        return IntStream.iterate(0, from -> from < paths.size(), from -> from + READ_AT_ONCE)
+                .boxed()
+                .flatMap(from -> {
+                    List<String> batch = paths.subList(from, Math.min(paths.size(), from + READ_AT_ONCE));
+                    readAhead(batch, records);
+                    return batch.stream();
+                });
     }
 
     boolean has(String target) {

@@ -36,8 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeadComparison {
 
-    private static final int READ_AT_ONCE = 256;
-
     private final Repository repository;
     private final Records records;
     private final Timeline timeline;
@@ -186,7 +184,8 @@ final class HeadComparison {
     /** Frees the targets from the brakes and the waves that a commit made due by rolling another one back. */
     private void hurry(Step rollback) {
         try {
-            for (String path : rollback.madeDue(records, reader -> true)) {
+            List<String> changed = List.copyOf(rollback.madeDue(records, reader -> true));
+            (records.hasWaves() ? head.readingAhead(changed, records) : changed.stream()).forEach(path -> {
                 Pending old = records.pending(path);
                 if (old != null && !old.getDrifted()) {
                     Pending.Builder pending = old.hasOpen() ? old.toBuilder() : dueAtOnce(old.toBuilder());
@@ -196,7 +195,7 @@ final class HeadComparison {
                             pending.setTakeBack(rollback.sequence())
                                     .setCountsAsRemoval(old.getCountsAsRemoval() && !rollback.removes(path)));
                 }
-            }
+            });
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // The targets are due all the same.
         }
@@ -230,17 +229,7 @@ final class HeadComparison {
     }
 
     private void compareSome(List<String> paths) {
-        for (int from = 0; from < paths.size(); from += READ_AT_ONCE) {
-            List<String> batch = paths.subList(from, Math.min(paths.size(), from + READ_AT_ONCE));
-            readAhead(batch);
-            batch.forEach(path -> compare(path, head.digest(path), records.result(path)));
-        }
-    }
-
-    /** Brings the nodes and the records of some targets into the cache, in a few calls of the store. */
-    void readAhead(List<String> paths) {
-        var unusedNodes = repository.reader().together(paths, head::digest);
-        var unusedRecords = repository.reader().together(paths, path -> records.result(path) != null);
+        head.readingAhead(paths, records).forEach(path -> compare(path, head.digest(path), records.result(path)));
     }
 
     /** Reads each tree from end to end, which lets it read ahead. */
@@ -319,6 +308,7 @@ final class HeadComparison {
         if ((digest.isEmpty() || pending.getVacates()) && pending.getLeft() == 0) {
             pending.setLeft(continues ? Math.max(pending.getSince(), cursor.getSequence() + 1) : 1);
         }
+        stages.compared(pending, digest, last);
         records.putPending(path, setRemoved(pending, digest.isEmpty()));
     }
 

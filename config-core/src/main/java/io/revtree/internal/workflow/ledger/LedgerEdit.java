@@ -99,7 +99,7 @@ public final class LedgerEdit {
         if (paths.isEmpty()) {
             return List.of();
         }
-        comparison.readAhead(paths);
+        head.readAhead(paths, records);
         if (records.hasWaves()) {
             closeLostCalls(paths);
         }

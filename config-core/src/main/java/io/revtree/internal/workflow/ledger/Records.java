@@ -371,10 +371,11 @@ final class Records {
         Pending old = pending.get(key);
         if (hasWaves()) {
             edited.add(path);
-            Stream.ofNullable(old)
-                    .flatMap(was -> Stream.of(was.getMovedFrom(), was.getMovedTo()))
-                    .filter(other -> !other.isEmpty())
-                    .forEach(edited::add);
+            if (old != null && Handovers.isInvolved(old)) {
+                Stream.of(old.getMovedFrom(), old.getMovedTo())
+                        .filter(other -> !other.isEmpty())
+                        .forEach(edited::add);
+            }
             if (state != null) {
                 state.setStage(state.getStage());
             }

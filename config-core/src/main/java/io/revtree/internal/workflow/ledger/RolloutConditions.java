@@ -79,13 +79,17 @@ record RolloutConditions(String name, Records records, Holds holds) {
                         change.before().tree(),
                         change.after().tree())
                 : Map.of();
-        List<Unit> units = targets.stream()
+        List<String> paths = targets.stream()
                 .filter(path -> Objects.requireNonNullElse(records.pending(path), Pending.getDefaultInstance())
                         .getError()
                         .isEmpty())
                 .map(path -> Moves.follow(moves, ConfigPath.parse(path)).toString())
                 .distinct()
-                .map(path -> new Unit(List.of(path), field.of(path, records), Kind.UPDATE, 0))
+                .toList();
+        List<Unit> units = (policy.getWaveBy().isEmpty()
+                        ? paths.stream()
+                        : change.after().readingAhead(paths, records))
+                .map(path -> new Unit(List.of(), field.of(path, records), Kind.UPDATE, 0))
                 .toList();
         return WavePlan.of(new WaveSizes(policy.getWaves()), units).size();
     }

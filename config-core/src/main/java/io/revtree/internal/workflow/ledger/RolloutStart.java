@@ -15,9 +15,9 @@ import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Staging;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ final class RolloutStart {
 
     /** Begins a roll-out, if one may begin and finds a target; returns it, or null. */
     OpenRollout.@Nullable Builder run(long now) {
-        List<List<String>> taken = mayBegin() ? take() : List.of();
+        List<List<Pending>> taken = mayBegin() ? take() : List.of();
         if (taken.isEmpty()) {
             return null;
         }
@@ -59,12 +59,9 @@ final class RolloutStart {
                 .setCommit(RecordIds.bytes(head.commit().id()))
                 .setSequence(head.commit().sequence())
                 .setBegan(now);
-        WaveField field = field(rollout);
-        Map<Boolean, List<List<String>>> byFailure =
+        Map<Boolean, List<List<Pending>>> byFailure =
                 taken.stream().collect(Collectors.partitioningBy(this::wasFailing));
-        List<Unit> units = byFailure.getOrDefault(false, List.of()).stream()
-                .map(paths -> unit(paths, field))
-                .toList();
+        List<Unit> units = units(byFailure.getOrDefault(false, List.of()), field(rollout));
         for (List<Unit> wave : WavePlan.of(new WaveSizes(staging.getPolicy().getWaves()), units)) {
             int index = rollout.getWavesCount();
             boolean fits = index < WaveSizes.WAVES_MAX;
@@ -73,9 +70,9 @@ final class RolloutStart {
                         .setPlanned(wave.size())
                         .setValue(shortened(wave.get(0).value().text()));
             }
-            wave.forEach(unit -> add(rollout, unit.paths(), index, fits));
+            wave.forEach(unit -> add(rollout, unit.rows(), index, fits));
         }
-        byFailure.getOrDefault(true, List.of()).forEach(paths -> add(rollout, paths, rollout.getWavesCount(), true));
+        byFailure.getOrDefault(true, List.of()).forEach(rows -> add(rollout, rows, rollout.getWavesCount(), true));
         return rollout;
     }
 
@@ -91,18 +88,19 @@ final class RolloutStart {
      * Returns the queued targets, with those of a move together. Of several halted roll-outs the newest limits them, or each commit of a
      * bad correction would find a new canary among the targets of an older one.
      */
-    private List<List<String>> take() {
-        List<List<String>> taken = new ArrayList<>();
+    private List<List<Pending>> take() {
+        List<List<Pending>> taken = new ArrayList<>();
         Set<String> connected = new HashSet<>();
         roster.members(Roster.QUEUE).map(Roster::path).forEach(path -> {
             List<Pending> unit = connected.contains(path) ? List.of() : Handovers.connected(records, path);
-            List<String> paths = unit.stream().map(Records::path).toList();
-            paths.stream().skip(1).forEach(connected::add);
+            if (unit.size() > 1) {
+                unit.forEach(row -> connected.add(Records.path(row)));
+            }
             if (unit.stream().allMatch(Roster::isQueued)
-                    && paths.stream()
-                            .anyMatch(each -> halted.isEmpty()
-                                    || roster.member(halted.get(0).getNumber(), each) != null)) {
-                taken.add(paths);
+                    && unit.stream()
+                            .anyMatch(row -> halted.isEmpty()
+                                    || roster.member(halted.get(0).getNumber(), Records.path(row)) != null)) {
+                taken.add(unit);
             }
         });
         staging.setSearched(halted.isEmpty() ? 0 : halted.get(0).getNumber());
@@ -121,31 +119,47 @@ final class RolloutStart {
     }
 
     /** The cause of a halt counts all the same, since it has to prove the correction. */
-    private boolean wasFailing(List<String> paths) {
-        return paths.stream().anyMatch(path -> !row(path).getError().isEmpty())
-                && paths.stream().noneMatch(roster::isCause);
+    private boolean wasFailing(List<Pending> rows) {
+        return rows.stream().anyMatch(row -> !row.getError().isEmpty())
+                && rows.stream().map(Records::path).noneMatch(roster::isCause);
     }
 
-    private Unit unit(List<String> paths, WaveField field) {
-        String path = paths.stream()
-                .filter(each -> !row(each).getRemoved())
-                .findFirst()
-                .orElse(paths.get(0));
-        Pending row = row(path);
+    /** Describes targets for the plan. Only a field, or a target that no comparison has made due, needs reads of the store. */
+    private List<Unit> units(List<List<Pending>> taken, WaveField field) {
+        boolean reads = !staging.getPolicy().getWaveBy().isEmpty()
+                || taken.stream()
+                        .anyMatch(rows -> rows.get(0).getStage().getPresent().isEmpty());
+        List<String> paths =
+                taken.stream().map(rows -> Records.path(lead(rows))).toList();
+        Iterator<List<Pending>> rows = taken.iterator();
+        return (reads ? head.readingAhead(paths, records) : paths.stream())
+                .map(path -> unit(path, rows.next(), field))
+                .toList();
+    }
+
+    /** Returns the target that stands for connected ones: the new path of a move. */
+    private static Pending lead(List<Pending> rows) {
+        return rows.size() == 1
+                ? rows.get(0)
+                : rows.stream().filter(row -> !row.getRemoved()).findFirst().orElse(rows.get(0));
+    }
+
+    private Unit unit(String path, List<Pending> rows, WaveField field) {
+        Pending row = lead(rows);
         Kind kind = switch (Agenda.kind(row)) {
             case REMOVAL -> Kind.REMOVAL;
             case ADDITION -> Kind.ADDITION;
             case ARRIVAL, UPDATE ->
                 row.getUncertain() && head.isSameFor(path, records.result(path)) ? Kind.REPETITION : Kind.UPDATE;
         };
-        return new Unit(paths, field.of(path, records), kind, row.getSince());
+        return new Unit(rows.stream().map(stages::withPresent).toList(), field.of(path, records), kind, row.getSince());
     }
 
     /** @param calls false for targets that only wait for the end of the roll-out, as changed ones do */
-    private void add(OpenRollout.Builder rollout, List<String> paths, int wave, boolean calls) {
-        for (String path : paths) {
-            Pending row = row(path);
-            boolean counts = wave < rollout.getWavesCount() && (paths.size() == 1 || !row.getRemoved());
+    private void add(OpenRollout.Builder rollout, List<Pending> rows, int wave, boolean calls) {
+        for (Pending row : rows) {
+            String path = Records.path(row);
+            boolean counts = wave < rollout.getWavesCount() && (rows.size() == 1 || !row.getRemoved());
             roster.put(
                     rollout,
                     path,
@@ -160,14 +174,11 @@ final class RolloutStart {
                             .setRollout(rollout.getNumber())
                             .setWave(wave)
                             .setAwaited(counts)
-                            .setState(calls ? stages.fingerprint(head, path) : ByteString.EMPTY)
+                            .setState(calls ? stages.present(row) : ByteString.EMPTY)
+                            .clearPresent()
                             .setChanged(!calls));
         }
         position++;
-    }
-
-    private Pending row(String path) {
-        return Objects.requireNonNull(records.pending(path));
     }
 
     private static String shortened(String value) {

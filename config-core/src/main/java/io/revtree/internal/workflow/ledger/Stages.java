@@ -10,16 +10,19 @@ import io.revtree.ledger.LedgerProtos.Member;
 import io.revtree.ledger.LedgerProtos.OpenRollout;
 import io.revtree.ledger.LedgerProtos.OpenRolloutOrBuilder;
 import io.revtree.ledger.LedgerProtos.Pending;
-import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.ledger.LedgerProtos.Stage;
 import io.revtree.ledger.LedgerProtos.WaveCount;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -47,40 +50,81 @@ final class Stages {
     }
 
     ByteString fingerprint(CommitState state, String path) {
+        return fingerprint(state, state.digest(path), records.result(path));
+    }
+
+    private static ByteString fingerprint(CommitState state, ByteString own, @Nullable ResultOrBuilder last) {
+        SortedSet<String> reads = new TreeSet<>();
+        if (last != null) {
+            last.getReadsList().forEach(read -> reads.add(read.getRead()));
+            reads.addAll(last.getDroppedList());
+        }
         MessageDigest hash = Envelope.newDigest();
-        Stream.concat(Stream.of(state.digest(path)), reads(path).sorted().map(read -> state.digest(new Read(read))))
-                .forEach(digest -> {
-                    hash.update((byte) digest.size());
-                    hash.update(digest.asReadOnlyByteBuffer());
-                });
+        Consumer<ByteString> add = digest -> {
+            hash.update((byte) digest.size());
+            hash.update(digest.toByteArray());
+        };
+        add.accept(own);
+        reads.forEach(read -> add.accept(state.digest(new Read(read))));
         return ByteString.copyFrom(hash.digest(), 0, FINGERPRINT_BYTES);
     }
 
-    private Stream<String> reads(String path) {
-        Result last = Objects.requireNonNullElse(records.result(path), Result.getDefaultInstance());
-        return Stream.concat(last.getReadsList().stream().map(ReadDigest::getRead), last.getDroppedList().stream());
+    /** Notes the fingerprint at the head while a comparison has its parts at hand, so that no later step reads the fleet again. */
+    void compared(Pending.Builder row, ByteString digest, @Nullable ResultOrBuilder last) {
+        if (records.hasWaves()) {
+            row.getStageBuilder().setPresent(fingerprint(head, digest, last));
+        }
+    }
+
+    /** Returns the fingerprint of a pending target at the head. */
+    ByteString present(Pending row) {
+        Stage stage = row.getStage();
+        ByteString noted = stage.getPresent().isEmpty() ? stage.getState() : stage.getPresent();
+        return noted.isEmpty() ? fingerprint(head, Records.path(row)) : noted;
+    }
+
+    /** Returns a pending target with that fingerprint noted. */
+    Pending withPresent(Pending row) {
+        return row.getStage().getPresent().isEmpty()
+                ? row.toBuilder()
+                        .setStage(row.getStage().toBuilder().setPresent(present(row)))
+                        .build()
+                : row;
     }
 
     /** Brings the stages of all edited targets up to date. {@link Holds} is right only after this. */
     void follow() {
-        Set<String> done = new HashSet<>();
-        Set<OpenRollout.Builder> outdated = new LinkedHashSet<>();
+
+        Set<String> partners = new HashSet<>();
+        List<String> due = new ArrayList<>();
         for (String path : records.takeEdited()) {
-            if (done.contains(path)) {
+            if (partners.contains(path)) {
                 continue;
             }
             List<Pending> unit = Handovers.connected(records, path);
-            unit.stream().skip(1).map(Records::path).forEach(done::add);
             if (unit.isEmpty()) {
                 forgetIfGone(path);
             } else if (unit.stream().noneMatch(Pending::hasOpen)) {
-                follow(unit);
-                roster.rollouts().stream()
-                        .filter(rollout -> hasOutdated(rollout, path))
-                        .forEach(outdated::add);
+                unit.subList(1, unit.size()).forEach(row -> partners.add(Records.path(row)));
+                if (!isOnlyQueued(unit.get(0))) {
+                    follow(unit);
+                }
+                due.add(path);
             }
         }
-        outdated.forEach(this::releaseUncalled);
+        for (OpenRollout.Builder rollout : roster.rollouts()) {
+            List<String> called = due.stream()
+                    .filter(path -> roster.member(rollout.getNumber(), path) != null
+                            && !isUncalled(rollout, records.pending(path)))
+                    .toList();
+            if (head.readingAhead(called, records).anyMatch(path -> hasOutdated(rollout, path))) {
+                releaseUncalled(rollout);
+            }
+        }
+    }
+
+    private static boolean isOnlyQueued(Pending row) {
+        return Roster.isQueued(row) && row.getStage().getExemptState().isEmpty() && !Handovers.isInvolved(row);
     }
 
     /** A path without a device can prove no correction. A removal that has failed the check can, by its revert. */
@@ -120,7 +164,7 @@ final class Stages {
     }
 
     private boolean isAtHead(Pending row, ByteString fingerprint) {
-        return !fingerprint.isEmpty() && fingerprint.equals(fingerprint(head, Records.path(row)));
+        return !fingerprint.isEmpty() && fingerprint.equals(present(row));
     }
 
     /** Nothing separates the two calls of a move. Once the second has failed, a further change needs a wave again. */
@@ -136,9 +180,7 @@ final class Stages {
      */
     private boolean hasOutdated(OpenRollout.Builder rollout, String path) {
         Pending row = Objects.requireNonNull(records.pending(path));
-        Result last = isUncalled(rollout, row) || roster.member(rollout.getNumber(), path) == null
-                ? null
-                : records.result(path);
+        Result last = records.result(path);
         if (last == null || head.isSameFor(path, last)) {
             return false;
         }
@@ -188,7 +230,7 @@ final class Stages {
     void exempt(String path) {
         for (Pending row : records.hasWaves() ? Handovers.connected(records, path) : List.<Pending>of()) {
             Pending.Builder next = row.toBuilder();
-            next.getStageBuilder().setExemptState(fingerprint(head, Records.path(row)));
+            next.getStageBuilder().setExemptState(present(row));
             records.putPending(Records.path(row), next);
         }
     }
@@ -209,6 +251,7 @@ final class Stages {
         if (records.hasWaves()) {
             ByteString given = fingerprint(call.state(), call.path());
             row.setStage(old.toBuilder()
+                    .setPresent(fingerprint(head, call.path()))
                     .setState(given)
                     .setExemptState(isExemptionUsed(old) ? given : old.getExemptState()));
         }

@@ -9,6 +9,7 @@ import io.revtree.ledger.LedgerProtos.Staging;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,15 +72,19 @@ public final class Holds {
         return rollout.getStop().isEmpty() && rollout.getCheckError().isEmpty();
     }
 
-    /** Returns whether a roll-out holds the same members as in other records. */
-    public boolean holdsAlike(long number, Holds other) {
-        OpenRollout mine = rollout(number);
-        OpenRollout theirs = other.rollout(number);
-        return mine != null
-                && theirs != null
-                && mine.getWave() == theirs.getWave()
-                && isHalted(mine) == isHalted(theirs)
-                && allowsRetries(mine) == allowsRetries(theirs);
+    /** Returns the waves of a roll-out whose members earlier records may hold otherwise; null for none. */
+    public @Nullable IntPredicate wavesHeldOtherwise(OpenRollout earlier) {
+        OpenRollout present = rollout(earlier.getNumber());
+        if (present == null) {
+            return wave -> isHalted(earlier) || wave > earlier.getWave();
+        } else if (isHalted(present) != isHalted(earlier)
+                || allowsRetries(present) != allowsRetries(earlier)
+                || present.getWave() < earlier.getWave()) {
+            return wave -> wave <= Math.max(present.getWave(), earlier.getWave());
+        }
+        return present.getWave() == earlier.getWave()
+                ? null
+                : wave -> wave > earlier.getWave() && wave <= present.getWave();
     }
 
     /** Returns when the soak of the present wave ends; null if it has not begun, or the roll-out is halted. */
@@ -134,9 +139,11 @@ public final class Holds {
     }
 
     private @Nullable OpenRollout rollout(long number) {
-        return staging.getRolloutsList().stream()
-                .filter(each -> each.getNumber() == number)
-                .findFirst()
-                .orElse(null);
+        for (OpenRollout each : staging.getRolloutsList()) {
+            if (each.getNumber() == number) {
+                return each;
+            }
+        }
+        return null;
     }
 }

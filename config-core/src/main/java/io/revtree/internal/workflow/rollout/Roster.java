@@ -49,18 +49,23 @@ public final class Roster {
 
     /** Returns a roll-out for editing; null if it is not open. */
     public OpenRollout.@Nullable Builder rollout(long number) {
-        return number == QUEUE
-                ? null
-                : rollouts().stream()
-                        .filter(each -> each.getNumber() == number)
-                        .findFirst()
-                        .orElse(null);
+        for (int i = 0; i < header.getStagingOrBuilder().getRolloutsCount(); i++) {
+            OpenRollout.Builder each = header.getStagingBuilder().getRolloutsBuilder(i);
+            if (each.getNumber() == number) {
+                return each;
+            }
+        }
+        return null;
     }
 
     /** Deletes a roll-out. The pending targets that name it may be called from now on. */
     public void end(OpenRollout.Builder rollout) {
-        members(rollout.getNumber()).forEach(member -> members.putUnchecked(member.getKey(), null));
         Staging.Builder staging = header.getStagingBuilder();
+        if (staging.getRolloutsCount() == 1 && members(QUEUE).findAny().isEmpty()) {
+            members.clear();
+        } else {
+            members(rollout.getNumber()).forEach(member -> members.putUnchecked(member.getKey(), null));
+        }
         staging.removeRollouts(staging.getRolloutsBuilderList().indexOf(rollout));
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.rollout;
 
+import io.revtree.ledger.LedgerProtos.Pending;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ public final class WavePlan {
      *
      * @param since the sequence of the first commit that it needs a call for
      */
-    public record Unit(List<String> paths, WaveValue value, Kind kind, long since) {}
+    public record Unit(List<Pending> rows, WaveValue value, Kind kind, long since) {}
 
     /** The targets that have probably received the same change. */
     private record Cohort(WaveValue value, Kind kind, long since) {}
