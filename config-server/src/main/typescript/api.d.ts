@@ -61,6 +61,8 @@ type Review = Schemas['Review'] & {change: Preview};
 // Reconcilers
 type Reconciler = Schemas['Reconciler'];
 type Reconcilers = AnswerOf<'listReconcilers'>;
+type Rollout = Schemas['Rollout'];
+type FreedTargets = AnswerOf<'freeTargets'>;
 type Mark = Schemas['Mark'];
 type TargetStatus = Schemas['Target'];
 type TargetState = TargetStatus['state'];

@@ -17,6 +17,9 @@ import io.revtree.Registration;
 import io.revtree.UnknownCommitException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
@@ -140,13 +143,32 @@ class AlertRulesTest {
         change(lab);
         clock.add(Duration.ofHours(1));
         expect("reconciler_due{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning", "RevtreeTargetOverdue");
+        haltARollout();
+
         worker.deleteBranch("lab");
         expect(
                 "reconciler_problem{reconciler=\"push\"} 1.0",
                 "RevtreeReconcilerNotRunning",
+                "RevtreeTargetOverdue",
                 "RevtreeReconcilerProblem");
         worker.reconcilers().forget("push");
         RunningCommand.await(() -> !scrape().contains("\"push\""), this::scrape);
+    }
+
+    private void haltARollout() {
+        Bridge.CORE
+                .register(worker, "push", "/adapters/*", "lab", Adapter.class, RolloutPolicy.STORED.withWaves("1"))
+                .edit(true, LedgerEdit::advanceRollouts);
+        expect("reconciler_rollouts{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning");
+
+        worker.reconcilers().stopRollouts("push", "anna");
+        clock.add(Duration.ofDays(1));
+        expect(
+                "reconciler_held{reconciler=\"push\"} 1.0",
+                "RevtreeReconcilerNotRunning",
+                "RevtreeRolloutHalted",
+                "RevtreeTargetHeld");
+        worker.reconcilers().free("push", "/");
     }
 
     private void missADeadline() {

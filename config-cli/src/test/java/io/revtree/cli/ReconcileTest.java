@@ -459,6 +459,48 @@ class ReconcileTest {
         assertThat(root.reconcilers().list()).isEmpty();
     }
 
+    @Test
+    void malformedOptionsOfWavesAreRefusedBeforeAnythingIsStored() {
+        refused("push /switches/* --soak 10m -- true", 2, "need --waves");
+        refused("push /switches/* --waves none --soak 10m -- true", 2, "need --waves");
+        refused("push /switches/* --waves 5,5 -- true", 2, "--waves: ", "5 must be larger");
+        refused("push /switches/* --waves 1 --window 02:00-04:00 -- true", 2, "--window: ", "a time zone");
+        refused("push /switches/* --waves 1 --wave-by profil -- true", 1, "profile");
+        refused("push /switches/* --waves 1 --wave-by password -- true", 1, "not a secret");
+        assertThat(root.reconcilers().list()).isEmpty();
+    }
+
+    @Test
+    void theCheckOfTheManualHaltsASharedChangeAtItsCanary() throws IOException {
+        String[] blocks =
+                Files.readString(Path.of("../docs/guides/rollouts.md")).split("```(sh)?\n", 5);
+        script("ping", "test ! -e \"$3.down\"");
+        cli = cli.with("PATH", folder + ":" + System.getenv("PATH"));
+        String shown = blocks[1]
+                .strip()
+                .replace("10m", "0s")
+                .replace("./healthy.sh", program("healthy.sh", blocks[3]))
+                .replace("./push.sh", script("push.sh", RECORD));
+
+        try (RunningCommand push = cli.start(ShownCommand.arguments(shown))) {
+            awaitArrival(push);
+            push.await(() -> !cli.run("rollout", "push").out().contains("wave 1"));
+            cli.file("a.down", "");
+            cli.run("set", "/profiles/guest", "vlan=21", "-m", "Renumber").commit();
+            push.await(() -> cli.run("rollout", "push").out().contains("HALT"));
+
+            assertThat(cli.run("status", "--pending").out())
+                    .contains(
+                            "1 due, 1 of them held",
+                            "wave 1 of 2: 1 of 1 failed; halted at /switches/a",
+                            "| exit code 1: /switches/a does not answer",
+                            "/switches/b: due, waits for the end of a halt");
+            assertThat(calls()).hasSize(3);
+            assertThat(cli.run("rollout", "push", "now", "/switches/b").out()).endsWith("\tRenumber\n");
+            awaitArrival(push);
+        }
+    }
+
     private void refused(String arguments, int code, String... parts) {
         cli.run(("reconcile " + arguments).split(" ")).fails(code, parts);
     }

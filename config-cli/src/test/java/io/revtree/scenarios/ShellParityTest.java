@@ -174,6 +174,7 @@ class ShellParityTest {
     void bothShellsShowAndSteerReconcilersAlike() throws IOException {
         stage.reconcile("push", "/services/*", "refused\nin line 2", "/services/db");
         stage.reconcile("audit", "/services/*/ports/*", "");
+        stage.beginRollout("staged", "/services/*", "1,2");
         caller = "ada";
         run("reconcilers");
     }

@@ -11,6 +11,9 @@ import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
@@ -199,6 +202,15 @@ final class Stage implements AutoCloseable {
                         .isLessThan(Duration.ofMinutes(2));
                 LockSupport.parkNanos(2_000_000);
             }
+        }
+    }
+
+    /** Leaves the records of a reconciler that has begun a roll-out, and made no call. */
+    void beginRollout(String name, String pattern, String waves) {
+        try (ConfigRoot root = open()) {
+            Bridge.CORE
+                    .register(root, name, pattern, root.name(), Message.class, RolloutPolicy.STORED.withWaves(waves))
+                    .edit(true, LedgerEdit::advanceRollouts);
         }
     }
 

@@ -6,14 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.protobuf.Message;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.server.login.AuditLog;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
+import io.revtree.v1.TreeProtos.FreeTargetsRequest;
+import io.revtree.v1.TreeProtos.FreeTargetsResponse;
 import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.ListRefsRequest;
 import io.revtree.v1.TreeProtos.Node;
+import io.revtree.v1.TreeProtos.ReconcilerInfo;
+import io.revtree.v1.TreeProtos.ReconcilerRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -99,6 +107,45 @@ class AuditLogTest {
                                 .map(name -> line.has(name) ? line.get(name).getAsString() : "-")
                                 .toList()))
                 .toList();
+    }
+
+    @Test
+    void steeringARolloutIsRecordedOverHttpAndGrpc() {
+        try (ServedNetwork network = serve();
+                GrpcClient client = GrpcClient.of(network.server.uri())) {
+            Bridge.CORE
+                    .register(
+                            network.root,
+                            "push",
+                            "/devices/*",
+                            "main",
+                            Message.class,
+                            RolloutPolicy.STORED.withWaves("1"))
+                    .edit(true, LedgerEdit::advanceRollouts);
+            GrpcClient ada = client.with("Authorization", admin);
+
+            ReconcilerInfo stopped = ada.call(
+                    "StopRollouts",
+                    ReconcilerRequest.newBuilder().setName("push").build(),
+                    ReconcilerInfo.getDefaultInstance());
+            FreeTargetsResponse freed = ada.call(
+                    "FreeTargets",
+                    FreeTargetsRequest.newBuilder()
+                            .setName("push")
+                            .setPath("/devices")
+                            .build(),
+                    FreeTargetsResponse.getDefaultInstance());
+            for (String token : List.of(anna, admin, admin)) {
+                network.send(network.to("/v1/reconcilers/push/rollout/next?rollout=1&wave=1")
+                        .header("Authorization", token)
+                        .POST(HttpRequest.BodyPublishers.noBody()));
+            }
+
+            assertThat(stopped.getRollouts().getOpen(0).getReason()).isEqualTo("stopped by ada");
+            assertThat(freed.getFreed()).isEqualTo(2);
+        }
+        assertThat(columns("rollout", "caller", "reconciler", "action", "wave", "path"))
+                .containsExactly("ada push stop - -", "ada push now - /devices", "ada push next 1 -");
     }
 
     @Test

@@ -11,12 +11,14 @@ import io.revtree.examples.access.Port;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.Target;
+import io.revtree.reconciler.WaveCheck;
 import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -217,6 +219,55 @@ class PageReconcilersIT {
             browser.find(".pending-targets a", SECOND).click();
             browser.find(".delivery", "removed from the tree");
             browser.find(".delivery", "waits for an instance");
+        }
+    }
+
+    @Test
+    void anAdminSeesTheWavesAndSteersThem() throws Exception {
+        for (int i = 4; i <= 10; i++) {
+            root.add(
+                    "/devices",
+                    Device.newBuilder().setId("olt-%02d".formatted(i)).build());
+        }
+        start().close();
+        Semaphore verdicts = new Semaphore(0);
+        WaveCheck check = targets -> {
+            verdicts.acquire();
+            throw new IOException("<olt-03> loses 40 % of its packets");
+        };
+        try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                        .instance("controller-1")
+                        .waves("1,30%,100%")
+                        .check(check)
+                        .start(this::push);
+                Browser browser = Browser.open(network.server)) {
+            browser.resize(1100, 700);
+            root.setField("/adapters/xgs", "vendor", "Lumen");
+            logIn(browser, Role.ADMIN, "/reconcilers");
+            browser.find(".waves [aria-current]", "waits for the check");
+            browser.find(".pending-targets", "waits for wave 3 of roll-out 1");
+
+            browser.find("button", "Stop").click();
+            browser.find(".waves .halted", "stopped by Anna");
+            browser.find("button", "Pass wave 1").click();
+            browser.find("dialog button", "Pass the wave").click();
+            browser.find(".waves .checking", "2 of 2 applied");
+            verdicts.release();
+
+            browser.find(".rollout samp", "<olt-03> loses");
+            browser.find(".causes", SECOND);
+            browser.find(".warning", push.name() + " is halted");
+            assertThat(browser.violations()).isEmpty();
+            PagePicturesIT.take(browser, "rollout.png");
+
+            browser.find("button", "Send all now").click();
+            browser.find("dialog button", "Send all now").click();
+            browser.find(
+                    "body",
+                    "Freed 7 targets, with "
+                            + root.head().commit().id().toString().substring(0, 7));
+            browser.find(".counts", "10 of 10 applied");
+            browser.awaitGone(".waves");
         }
     }
 

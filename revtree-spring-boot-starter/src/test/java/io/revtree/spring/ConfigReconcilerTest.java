@@ -10,8 +10,10 @@ import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Target;
+import io.revtree.reconciler.WaveCheck;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
+import io.revtree.status.Rollouts;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
@@ -124,6 +126,35 @@ class ConfigReconcilerTest {
                     assertThat(reconcilers.status("push").instance()).isEqualTo("pod-7");
                     assertThat(states(context)).isEqualTo(Map.of("push", Map.of("state", "active")));
                 });
+    }
+
+    @Test
+    void propertiesSetTheWavesAndNameTheBeanOfTheirCheck() {
+        put("a", 2);
+        put("b", 1);
+        ApplicationContextRunner staged = pushing.withPropertyValues(Stream.of(
+                        "waves=1,100%",
+                        "wave-by=vlan",
+                        "soak=1ms",
+                        "check=healthy",
+                        "tolerate=3",
+                        "wave-timeout=90",
+                        "window=00:00-24:00 UTC")
+                .map("revtree.reconcilers.push."::concat)
+                .toArray(String[]::new));
+        WaveCheck check = targets -> {
+            throw new IllegalStateException(targets + " is down");
+        };
+        Callable<Rollouts> rollouts =
+                () -> Objects.requireNonNull(reconcilers.status("push").rollouts());
+
+        refuses(staged, "revtree.reconcilers.push: the check 'healthy' is not a bean");
+        staged.withBean("healthy", WaveCheck.class, () -> check).run(context -> {
+            until(() -> rollouts.call().halted() != null);
+
+            assertThat(rollouts.call().open().get(0).error()).isEqualTo("[/devices/b] is down");
+            assertThat(rollouts.call().policy()).contains("1,100%", "--tolerate 3 --wave-timeout 1m30s --window");
+        });
     }
 
     @Test

@@ -48,9 +48,13 @@ record RolloutLines(Rollouts rollouts, Output out) {
         if (number > rollout.wave()) {
             return Text.count(wave.targets(), "target waits", "targets wait") + " for wave " + (number - 1);
         }
+        String state = number < rollout.wave() ? "passed" : phase(rollout);
+        if (wave.failed() > 0 && wave.applied() == 0) { // after a failed check, they have the change all the same
+            return out.style().removed(wave.failed() + " of " + wave.targets() + " failed") + "; " + state;
+        }
         return wave.applied() + " of " + wave.targets() + " applied"
                 + (wave.failed() == 0 ? "" : ", " + out.style().removed(wave.failed() + " failed")) + "; "
-                + (number < rollout.wave() ? "passed" : phase(rollout));
+                + state;
     }
 
     private String phase(Rollout rollout) {

@@ -71,7 +71,8 @@ final class WaveOptions {
      * @throws UsageFault if a value is malformed
      */
     void applyTo(Reconciler.Builder<Message> builder, Map<String, String> environment) {
-        if (sizes == null && Stream.of(field, soak, check, tolerance, window).anyMatch(Objects::nonNull)) {
+        if ((sizes == null || sizes.equals("none"))
+                && Stream.of(field, soak, check, tolerance, window).anyMatch(Objects::nonNull)) {
             throw new UsageFault(
                     "the options of a roll-out need --waves, such as --waves 1,10%,100%, or --waves 100% for a single wave");
         }

@@ -8,6 +8,7 @@ import '../widgets/keyed-list.js';
 import {arrivalsOf, followArrivals, mark, ownTargets, progress, span, tally} from './marks.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
+import {rolloutsOf} from './waves.js';
 
 /** How many targets of one reconciler the view shows at a time. */
 const TARGETS = 50;
@@ -32,6 +33,7 @@ export const reconcilersLink = (page, url) =>
 
 /** @param {Reconciler[]} reconcilers */
 function urgent(reconcilers) {
+  if (reconcilers.some(({rollouts}) => rollouts?.halted)) return mark('STOPPED', 'halted');
   /** @type {[TargetState, 'failing' | 'drifted' | 'due'][]} */
   const kinds = [
     ['FAILED', 'failing'],
@@ -56,9 +58,13 @@ export const warnings = (page) =>
     if (status.problem) {
       return html`<p class="warning" role="status">The status of reconcilers may be out of date: ${status.problem}</p>`;
     }
-    return reconcilersOf(page.branch).map(({name, instance, paused, problem}) => {
-      if (instance && !paused && !problem) return nothing;
+    return reconcilersOf(page.branch).map(({name, instance, paused, problem, rollouts}) => {
       const link = reconcilerLink(name);
+      if (instance && !paused && !problem) {
+        return rollouts?.halted
+          ? html`<p class="warning" role="status"><b>${link} is halted.</b> Changes may not reach its targets.</p>`
+          : nothing;
+      }
       return html`<p class="warning ${instance && !problem ? '' : 'grave'}" role="status">
         <b
           >${!instance ? html`No instance of ${link} is running.` : problem ? html`${link} cannot work.` : html`${link} is paused.`}</b
@@ -183,13 +189,14 @@ function card(page, reconciler, pending, after) {
     }
     ${problem ? html`<p class="warning grave">${problem}</p>` : nothing}
     ${paused ? html`<p class="warning">${withoutColours(paused)}</p>` : nothing}
+    ${reconciler.rollouts?.halted ? html`<p class="warning grave">${withoutColours(reconciler.rollouts.halted)}</p>` : nothing}
     <p class="summary counts">
       ${meter(reconciler.applied, reconciler.targets)}
       <span><b>${number(reconciler.applied)}</b> of ${number(reconciler.targets)} applied</span>
       ${problem ? nothing : tally(reconciler)}
       ${oldest_due ? html`<span class="facts">the oldest is due for ${span(oldest_due)}</span>` : nothing}
     </p>
-    ${targetList(page, reconciler, pending, after)}
+    ${rolloutsOf(page, reconciler)}${targetList(page, reconciler, pending, after)}
   </section>`;
 }
 

@@ -175,7 +175,7 @@ export async function poll() {
     const stamp = isAtRest ? JSON.stringify([period, items.map(({name, commit}) => [name, commit])]) : '';
     if (items.length) await Promise.all(drawnFeeds().map((feed) => feed.update(stamp)));
     status.problem = '';
-    if (items.some((one) => one.due && one.instance)) pauseMillis = BUSY_MILLIS;
+    if (items.some((one) => (one.due || one.rollouts?.open.length) && one.instance)) pauseMillis = BUSY_MILLIS;
     else if (!items.length) pauseMillis = DORMANT_MILLIS;
   } catch (caught) {
     const problem = asProblem(caught);

@@ -9,6 +9,7 @@ import {time} from '../widgets/values.js';
 import {changes} from '../changes/changes.js';
 import {mark, readMarks, secondsUntil, span, tally} from './marks.js';
 import {follow, poll, routeOf, showFeed, status} from './status.js';
+import {freeButton} from './waves.js';
 
 const CHANGES_MAX = 20;
 const READS_MAX = 20;
@@ -39,7 +40,8 @@ export const reconcilerLink = (name) => html`<a class="name" href=${places.link(
  * @param {string} name
  * @param {TargetStatus} target
  */
-export function retryButton(page, name, {path, state, error}) {
+export function retryButton(page, name, {path, state, error, held}) {
+  if (held) return freeButton(page, name, path);
   // The button of a failing target stays during each call, so that it keeps the focus.
   if (!error && (state === 'DUE' || state === 'RUNNING')) return nothing;
   const text = state === 'APPLIED' ? 'Send again' : 'Retry';
@@ -53,12 +55,13 @@ export function retryButton(page, name, {path, state, error}) {
  * @param {string} name
  * @param {TargetStatus} target
  */
-function outlook(name, {state, next_try}) {
+function outlook(name, {state, next_try, held}) {
   const reconciler = status.reconcilers.find((one) => one.name === name);
   if (state === 'FAILED' || state === 'DRIFTED') return 'waits for a change or a retry';
   if (!reconciler?.instance) return 'waits for an instance';
   if (state === 'RUNNING') return 'a call is open';
   if (reconciler.paused) return 'waits for the end of the pause';
+  if (held) return held;
   return next_try && secondsUntil(next_try) > 0 ? html`next try in ${span(next_try)}` : 'waits for its call';
 }
 
