@@ -461,7 +461,7 @@ class ReconcileTest {
 
     @Test
     void malformedOptionsOfWavesAreRefusedBeforeAnythingIsStored() {
-        refused("push /switches/* --soak 10m -- true", 2, "need --waves");
+        refused("push /switches/* --wave-timeout 1m -- true", 2, "need --waves");
         refused("push /switches/* --waves none --soak 10m -- true", 2, "need --waves");
         refused("push /switches/* --waves 5,5 -- true", 2, "--waves: ", "5 must be larger");
         refused("push /switches/* --waves 1 --window 02:00-04:00 -- true", 2, "--window: ", "a time zone");

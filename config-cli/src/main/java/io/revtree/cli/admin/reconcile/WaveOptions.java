@@ -55,7 +55,7 @@ final class WaveOptions {
             paramLabel = "TIME",
             converter = ReconcilerOptions.Time.class,
             description = "The time for the calls of a wave, and again for its check; by default 10m.")
-    private Duration timeout = Duration.ofMinutes(10);
+    private @Nullable Duration timeout;
 
     @Option(
             names = "--window",
@@ -71,8 +71,8 @@ final class WaveOptions {
      * @throws UsageFault if a value is malformed
      */
     void applyTo(Reconciler.Builder<Message> builder, Map<String, String> environment) {
-        if ((sizes == null || sizes.equals("none"))
-                && Stream.of(field, soak, check, tolerance, window).anyMatch(Objects::nonNull)) {
+        if ((sizes == null || sizes.strip().equalsIgnoreCase("none"))
+                && Stream.of(field, soak, check, tolerance, timeout, window).anyMatch(Objects::nonNull)) {
             throw new UsageFault(
                     "the options of a roll-out need --waves, such as --waves 1,10%,100%, or --waves 100% for a single wave");
         }
@@ -83,7 +83,8 @@ final class WaveOptions {
         set("--wave-timeout", timeout, builder::waveTimeout);
         set("--window", window, builder::window);
         if (check != null) {
-            builder.check(ProgramCalls.waveCheck(new UserProgram(List.of(check), environment, timeout)));
+            Duration limit = Objects.requireNonNullElse(timeout, Duration.ofMinutes(10));
+            builder.check(ProgramCalls.waveCheck(new UserProgram(List.of(check), environment, limit)));
         }
     }
 

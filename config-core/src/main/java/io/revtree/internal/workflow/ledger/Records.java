@@ -376,8 +376,8 @@ final class Records {
                         .filter(other -> !other.isEmpty())
                         .forEach(edited::add);
             }
-            if (state != null) {
-                state.setStage(state.getStage());
+            if (state != null && !state.hasStage()) {
+                state.setStage(Stage.getDefaultInstance());
             }
         }
         Pending row = state == null

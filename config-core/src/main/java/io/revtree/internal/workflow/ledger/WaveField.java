@@ -14,10 +14,13 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.rollout.WavePlan.WaveValue;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The field by which the targets of a roll-out are ordered, in one state of the tree. Immutable. */
 final class WaveField {
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
     private final @Nullable FieldPath field;
     private final CommitState state;
@@ -67,7 +70,7 @@ final class WaveField {
             return new WaveValue(constant.getNumber(), place.text());
         }
         return new WaveValue(
-                place.text().matches("-?\\d+(\\.\\d+)?") ? Double.parseDouble(place.text()) : Double.MAX_VALUE,
+                NUMBER.matcher(place.text()).matches() ? Double.parseDouble(place.text()) : Double.MAX_VALUE,
                 place.text());
     }
 

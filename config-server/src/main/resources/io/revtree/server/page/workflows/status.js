@@ -9,7 +9,10 @@ const BUSY_MILLIS = 1000;
 const RESTING_MILLIS = 3000;
 const DORMANT_MILLIS = 60_000;
 
-/** A pause is at least this many times as long as the poll before it, which bounds the load that one tab causes. */
+/**
+ * A pause is at least this many times as long as the quicker of the last two polls, which bounds the load that one tab causes. The first
+ * poll after a change of a whole fleet is slow, and must not freeze the picture of its waves.
+ */
 const PAUSE_FACTOR = 4;
 
 /** The longest time that a view waits for its status. A later answer is drawn when it comes. */
@@ -28,6 +31,7 @@ export const status = {reconcilers: [], problem: '', skewMillis: 0};
 let firstPoll = null;
 let timer = 0;
 let earliest = 0;
+let lastPollMillis = 0;
 let turn = 0;
 let reload = () => true;
 
@@ -188,7 +192,8 @@ export async function poll() {
   drawAll();
   if (mine !== turn || document.hidden || !firstPoll) return;
   const ended = performance.now();
-  earliest = ended + Math.max(BUSY_MILLIS / 2, PAUSE_FACTOR * (ended - began));
+  earliest = ended + Math.max(BUSY_MILLIS / 2, PAUSE_FACTOR * Math.min(ended - began, lastPollMillis));
+  lastPollMillis = ended - began;
   plan(pauseMillis);
 }
 
