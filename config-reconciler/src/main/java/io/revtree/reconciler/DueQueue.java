@@ -6,6 +6,7 @@ import io.revtree.internal.workflow.ledger.Agenda.Kind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -87,6 +88,12 @@ final class DueQueue {
         /** The fresh targets that go first, because the first call of their move may have wiped their devices. */
         private final Set<String> arrivals = new LinkedHashSet<>();
 
+        /** The fresh targets that go next, so that a small edit does not wait for a large wave. They are in {@link #fresh} too. */
+        private final Set<String> canaries = new LinkedHashSet<>();
+
+        /** Those of the {@link #additions} that become canaries. */
+        private final Set<String> addedCanaries = new HashSet<>();
+
         /** The targets that have failed, or that a former holder may still be calling, by the time of the tenure when they are ready. */
         private final Ranking delayed = new Ranking();
 
@@ -101,6 +108,8 @@ final class DueQueue {
                 fresh.remove(path); // its node is back, and waits like any other
             }
             arrivals.remove(path);
+            canaries.remove(path);
+            addedCanaries.remove(path);
             delayed.remove(path);
             removals.remove(path);
             additions.remove(path);
@@ -130,6 +139,9 @@ final class DueQueue {
         }
 
         private void addFresh(String path, Agenda.Entry entry) {
+            if (entry.isCanary() && entry.kind() != Kind.ARRIVAL) {
+                (entry.kind() == Kind.ADDITION ? addedCanaries : canaries).add(path);
+            }
             switch (entry.kind()) {
                 case ARRIVAL -> arrivals.add(path);
                 case ADDITION -> additions.add(path, entry.since());
@@ -139,7 +151,11 @@ final class DueQueue {
 
         private void releaseAdditions() {
             while (additions.lowest() < removals.lowest()) {
-                fresh.add(additions.removeLowest());
+                String path = additions.removeLowest();
+                fresh.add(path);
+                if (addedCanaries.remove(path)) {
+                    canaries.add(path);
+                }
             }
         }
 
@@ -159,7 +175,8 @@ final class DueQueue {
 
         /** Returns the first targets that have not failed. */
         List<String> fresh(int limit, Predicate<String> isBusy) {
-            return Stream.concat(arrivals.stream(), fresh.stream())
+            return Stream.concat(arrivals.stream(), Stream.concat(canaries.stream(), fresh.stream()))
+                    .distinct()
                     .filter(isBusy.negate())
                     .limit(limit)
                     .toList();

@@ -312,4 +312,15 @@ class WavesTest {
             assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
         });
     }
+
+    @Test
+    void aFirstWaveGoesBeforeTheCallsOfALargeOne() throws InterruptedException {
+        fleet.run(10, push -> push.waves("1").concurrency(1), () -> {
+            fleet.duringCall = target -> fleet.scheduler.rest(TimeUnit.SECONDS.toNanos(3));
+            fleet.setMtu(2000);
+            assertThat(fleet.callsIn(15)).isEqualTo("s0 s1");
+            fleet.root().put(path("t"), node("t", 1));
+            assertThat(fleet.callsIn(3)).isEqualTo("t");
+        });
+    }
 }

@@ -187,7 +187,8 @@ final class Recorder implements DeadlineGuard {
         public BranchUpdate onto(BranchHead head) {
             BranchUpdate update = attempt.onto(head);
             merged = update.secondParent();
-            return admitted(branch, info, head, update);
+            // Planning the waves of a fleet takes long enough to lose the next race too.
+            return attempts.get() == 0 ? admitted(branch, info, head, update) : withOneParent(branch, head, update);
         }
 
         @Override

@@ -41,6 +41,7 @@ public final class Agenda {
      * @param openLease the number of the lease under which a call is open; 0 for none
      * @param openTimeout the time-out of that call
      * @param isUrgent whether it is due because a commit was rolled back, so that no brake holds it
+     * @param isCanary whether it is in a first wave, for which all later changes wait
      */
     public record Entry(
             Kind kind,
@@ -49,7 +50,8 @@ public final class Agenda {
             @Nullable Instant nextTry,
             long openLease,
             Duration openTimeout,
-            boolean isUrgent) {}
+            boolean isUrgent,
+            boolean isCanary) {}
 
     /**
      * A wave that waits for its check.
@@ -207,6 +209,7 @@ public final class Agenda {
                 row.getNextTry() == 0 ? null : CommitObject.instant(row.getNextTry()),
                 row.getOpen().getLease(),
                 Duration.ofMillis(row.getOpen().getTimeoutMillis()),
-                Records.isUrgent(row));
+                Records.isUrgent(row),
+                row.getStage().getAwaited() && row.getStage().getWave() == 0);
     }
 }

@@ -184,7 +184,9 @@ final class HeadComparison {
     /** Frees the targets from the brakes and the waves that a commit made due by rolling another one back. */
     private void hurry(Step rollback) {
         try {
-            List<String> changed = List.copyOf(rollback.madeDue(records, reader -> true));
+            List<String> changed = rollback.madeDue(records, reader -> true).stream()
+                    .filter(path -> records.pending(path) != null)
+                    .toList();
             (records.hasWaves() ? head.readingAhead(changed, records) : changed.stream()).forEach(path -> {
                 Pending old = records.pending(path);
                 if (old != null && !old.getDrifted()) {

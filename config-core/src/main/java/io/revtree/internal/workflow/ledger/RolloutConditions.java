@@ -51,7 +51,7 @@ record RolloutConditions(String name, Records records, Holds holds) {
         Policy policy = holds.staging().getPolicy();
         CallWindow window = CallWindow.parse(policy.getWindow());
         Set<String> targets = change.madeDue(records, reader -> reader.getUntil() == 0);
-        int waves = waves(change, targets, policy);
+        int waves = policy.getSoak() == 0 ? 0 : waves(change, targets, policy);
         Instant end = targets.isEmpty() ? now : window.nextOpen(now);
         for (int i = 0; i < waves; i++) {
             end = window.nextOpen(end).plus(policy.getSoak(), ChronoUnit.MICROS);

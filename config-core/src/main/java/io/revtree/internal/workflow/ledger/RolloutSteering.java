@@ -88,9 +88,9 @@ final class RolloutSteering {
 
     private FreedTargets withCommits(Map<String, Long> dueSince, Agenda agenda) {
         Timeline timeline = new Timeline(ledger.repository(), agenda.head());
-        long oldest = Math.max(1, dueSince.values().stream().min(Long::compare).orElse(Long.MAX_VALUE));
+        long oldest = dueSince.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
         long next = agenda.head().commit().sequence();
-        long end = Math.max(oldest, next - COMMITS_SEARCHED_MAX);
+        long end = Math.max(Math.max(1, oldest), next - COMMITS_SEARCHED_MAX);
         List<CommitId> commits = new ArrayList<>();
         try {
             for (; next >= end && commits.size() < COMMITS_LISTED_MAX; next--) {

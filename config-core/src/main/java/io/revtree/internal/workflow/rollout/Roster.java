@@ -66,7 +66,7 @@ public final class Roster {
         } else {
             members(rollout.getNumber()).forEach(member -> members.putUnchecked(member.getKey(), null));
         }
-        staging.removeRollouts(staging.getRolloutsBuilderList().indexOf(rollout));
+        staging.removeRollouts(staging.getRolloutsList().indexOf(rollout.build()));
     }
 
     public @Nullable Member member(long rollout, String path) {

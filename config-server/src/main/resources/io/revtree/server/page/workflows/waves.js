@@ -121,7 +121,7 @@ function waveCard(reconciler, rollout, [first, last]) {
     </p>
     <svg aria-hidden="true">
       <rect width="${share('applied')}%" height="100%" />
-      <rect class="failures" x="${100 - share('failed')}%" width="100%" height="100%" />
+      <rect class="failures" x="${100 - share('failed')}%" width="${share('failed')}%" height="100%" />
     </svg>
     <p>${isLater ? some(sum('targets'), 'target') : results(sum('targets'), sum('applied'), sum('failed'))}</p>
     <p class="facts">
