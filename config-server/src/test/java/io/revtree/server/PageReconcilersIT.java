@@ -233,7 +233,7 @@ class PageReconcilersIT {
         Semaphore verdicts = new Semaphore(0);
         WaveCheck check = targets -> {
             verdicts.acquire();
-            throw new IOException("<olt-03> loses 40 % of its packets");
+            throw new IOException("<olt-03> loses half of its packets");
         };
         try (Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
                         .instance("controller-1")
