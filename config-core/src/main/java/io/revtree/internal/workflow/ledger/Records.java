@@ -124,7 +124,7 @@ final class Records {
         }
         Header next = header.build();
         Node root = next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray());
-        return members.writeTo(readers.writeTo(pending.writeTo(results.writeTo(tree.withRoot(root)))));
+        return roster.writeTo(readers.writeTo(pending.writeTo(results.writeTo(tree.withRoot(root)))));
     }
 
     // Keys
@@ -369,16 +369,8 @@ final class Records {
     void putPending(String path, Pending.@Nullable Builder state) {
         String key = key(path);
         Pending old = pending.get(key);
-        if (hasWaves()) {
-            edited.add(path);
-            if (old != null && Handovers.isInvolved(old)) {
-                Stream.of(old.getMovedFrom(), old.getMovedTo())
-                        .filter(other -> !other.isEmpty())
-                        .forEach(edited::add);
-            }
-            if (state != null && !state.hasStage()) {
-                state.setStage(Stage.getDefaultInstance());
-            }
+        if (hasWaves() && state != null && !state.hasStage()) {
+            state.setStage(Stage.getDefaultInstance());
         }
         Pending row = state == null
                 ? null
@@ -391,6 +383,9 @@ final class Records {
         header.setUrgent(header.getUrgent() + difference(old, row, Records::isUrgent));
         pending.putUnchecked(key, row);
         roster.follow(path, old, row);
+        if (hasWaves()) {
+            noteEdited(path, old, row);
+        }
     }
 
     /** Returns whether no brake holds a target. Its removal by any other commit than the one that rolls back is held as ever. */
@@ -459,6 +454,19 @@ final class Records {
             Pending row = old.toBuilder().setStage(next).build();
             pending.putUnchecked(row.getKey(), row);
             roster.follow(path(row), old, row);
+        }
+    }
+
+    private void noteEdited(String path, @Nullable Pending old, @Nullable Pending row) {
+        if (row == null
+                || !Stages.isOnlyQueued(row)
+                || header.getStagingOrBuilder().getRolloutsCount() > 0) {
+            edited.add(path);
+        }
+        if (old != null && Handovers.isInvolved(old)) {
+            Stream.of(old.getMovedFrom(), old.getMovedTo())
+                    .filter(other -> !other.isEmpty())
+                    .forEach(edited::add);
         }
     }
 

@@ -200,10 +200,12 @@ final class RolloutEdit {
         boolean isHeadUnproved = roster.rollouts().stream()
                 .anyMatch(newer ->
                         newer.getNumber() > rollout.getNumber() && (newer.getWave() == 0 || Holds.isHalted(newer)));
-        stages.pending(rollout, member -> member.getWave() == rollout.getWave())
-                .filter(row ->
-                        row.getStage().getChanged() || (isHeadUnproved && Agenda.kind(row) == Agenda.Kind.ADDITION))
-                .forEach(stages::release);
+        if (rollout.getHasChanges() || isHeadUnproved) {
+            stages.pending(rollout, member -> member.getWave() == rollout.getWave())
+                    .filter(row ->
+                            row.getStage().getChanged() || (isHeadUnproved && Agenda.kind(row) == Agenda.Kind.ADDITION))
+                    .forEach(stages::release);
+        }
         boolean goesOn = rollout.getWave() < rollout.getWavesCount();
         if (!goesOn) {
             roster.end(rollout);

@@ -91,7 +91,7 @@ final class RolloutStart {
     private List<List<Pending>> take() {
         List<List<Pending>> taken = new ArrayList<>();
         Set<String> connected = new HashSet<>();
-        roster.members(Roster.QUEUE).map(Roster::path).forEach(path -> {
+        roster.queued().forEach(path -> {
             List<Pending> unit = connected.contains(path) ? List.of() : Handovers.connected(records, path);
             if (unit.size() > 1) {
                 unit.forEach(row -> connected.add(Records.path(row)));

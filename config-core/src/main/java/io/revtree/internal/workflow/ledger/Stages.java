@@ -123,7 +123,8 @@ final class Stages {
         }
     }
 
-    private static boolean isOnlyQueued(Pending row) {
+    /** Returns whether the stage of a target is up to date, whatever the head has. */
+    static boolean isOnlyQueued(Pending row) {
         return Roster.isQueued(row) && row.getStage().getExemptState().isEmpty() && !Handovers.isInvolved(row);
     }
 

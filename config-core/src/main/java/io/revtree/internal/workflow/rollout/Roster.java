@@ -1,6 +1,7 @@
 package io.revtree.internal.workflow.rollout;
 
 import io.revtree.internal.commit.branch.SideTable;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Member;
 import io.revtree.ledger.LedgerProtos.MemberOrBuilder;
@@ -12,7 +13,10 @@ import io.revtree.ledger.LedgerProtos.WaveCount;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +28,16 @@ import org.jspecify.annotations.Nullable;
 public final class Roster {
 
     /** The number under which the queued targets are listed. */
-    public static final long QUEUE = 0;
+    private static final long QUEUE = 0;
 
     private static final int NUMBER_CHARS = 16;
 
     private final Header.Builder header;
     private final SideTable<Member> members;
     private final UnaryOperator<String> keys;
+
+    /** The targets that have entered (true) or left the stored queue. Most leave it in the same transaction, and are never written. */
+    private final Map<String, Boolean> queueEdits = new LinkedHashMap<>();
 
     /** @param keys returns the key for the path of a target */
     public Roster(Header.Builder header, SideTable<Member> members, UnaryOperator<String> keys) {
@@ -76,6 +83,20 @@ public final class Roster {
     /** Returns the members by path. Later edits do not show in this lazy stream. */
     public Stream<Member> members(long rollout) {
         return members.range(prefix(rollout), prefix(rollout));
+    }
+
+    /** Returns the paths of the queued targets, sorted. */
+    public Stream<String> queued() {
+        return Stream.concat(members(QUEUE).map(Roster::path), queueEdits.keySet().stream())
+                .filter(path -> queueEdits.getOrDefault(path, true))
+                .sorted();
+    }
+
+    /** Returns a side tree with the edits of members and of the queue. */
+    public Tree writeTo(Tree tree) {
+        queueEdits.forEach((path, isQueued) -> write(QUEUE, path, isQueued ? Member.newBuilder() : null));
+        queueEdits.clear();
+        return members.writeTo(tree);
     }
 
     public static String path(Member member) {
@@ -139,7 +160,7 @@ public final class Roster {
     /** Follows the edit of a pending target. One that leaves its roll-out stays a member only if that has called it. */
     public void follow(String path, @Nullable Pending old, @Nullable Pending row) {
         if (isQueued(old) != isQueued(row)) {
-            write(QUEUE, path, isQueued(row) ? Member.newBuilder() : null);
+            queueEdits.merge(path, isQueued(row), (edit, reverse) -> null);
         }
         if (isQueued(row)) {
             header.getStagingBuilder().clearSearched();
@@ -148,6 +169,9 @@ public final class Roster {
         Stage now = row == null ? Stage.getDefaultInstance() : row.getStage();
         countAwaited(was, -1);
         countAwaited(now, 1);
+        if (now.getChanged()) {
+            Optional.ofNullable(rollout(now.getRollout())).ifPresent(own -> own.setHasChanges(true));
+        }
         OpenRollout.Builder left =
                 was.getCalled() || was.getRollout() == now.getRollout() ? null : rollout(was.getRollout());
         if (left != null) {
