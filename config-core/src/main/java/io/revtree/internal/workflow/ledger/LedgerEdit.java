@@ -275,7 +275,7 @@ public final class LedgerEdit {
             pending.setTakeBack(old.getTakeBack());
         }
         if (isHalfDone ? !isSame || Handovers.isInvolved(pending) : repeats && isSame) {
-            stages().repeats(pending, old.getStage(), call);
+            stages().repeats(pending, old.getStage(), call.path());
         } else {
             stages().succeeded(pending, old.getStage(), path);
         }
@@ -315,7 +315,7 @@ public final class LedgerEdit {
             pending.setRefusedBefore(firstAfter(call));
         }
         records.putResult(call.path(), result, firstAfter(call));
-        stages().repeats(pending, old.getStage(), call);
+        stages().repeats(pending, old.getStage(), call.path());
         if (old.getOpen().getAgain()
                 || !head.isSameFor(old.getVacates() ? Read.ABSENT : head.digest(call.path()), result)
                 || !call.destination().equals(old.getMovedTo())

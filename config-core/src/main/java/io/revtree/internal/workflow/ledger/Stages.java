@@ -239,20 +239,31 @@ final class Stages {
     /** Notes that a call begins. */
     void begun(Pending.Builder row, Assignment call) {
         if (records.hasWaves()) {
+            ByteString given = present(row.build());
             Stage.Builder stage = row.getStageBuilder();
-            (stage.getExempt() ? stage.setState(stage.getExemptState()) : stage.clearExemptState())
+            stage.setState(given)
+                    .clearPresent()
+                    .setExemptState(stage.getExempt() ? given : ByteString.EMPTY)
                     .setCalled(stage.getRollout() > 0)
                     .setGiven(head.commit().sequence())
                     .setMoving(!call.destination().isEmpty());
         }
     }
 
-    /** Keeps the permissions of a target whose call has ended and is to be repeated. Its result, with other reads perhaps, is recorded. */
-    void repeats(Pending.Builder row, Stage old, Assignment call) {
+    /**
+     * Keeps the permissions of a target whose call has ended and is to be repeated. Its result, with other reads perhaps, is recorded. The
+     * commit of the call is not read, since it may have been collected.
+     */
+    void repeats(Pending.Builder row, Stage old, String path) {
         if (records.hasWaves()) {
-            ByteString given = fingerprint(call.state(), call.path());
+            Result last = records.result(path);
+            boolean isUnchanged =
+                    (old.getPresent().isEmpty() || old.getPresent().equals(old.getState()))
+                            && (last == null || last.getReadsList().stream().allMatch(head::isSame));
+            ByteString present = fingerprint(head, path);
+            ByteString given = isUnchanged ? present : old.getState();
             row.setStage(old.toBuilder()
-                    .setPresent(fingerprint(head, call.path()))
+                    .setPresent(present)
                     .setState(given)
                     .setExemptState(isExemptionUsed(old) ? given : old.getExemptState()));
         }
