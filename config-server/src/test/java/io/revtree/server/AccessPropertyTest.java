@@ -6,7 +6,11 @@ import static io.revtree.server.RandomRules.COLLEAGUE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.revtree.Keyring;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.server.TwinClient.Answer;
 import io.revtree.server.http.Route;
 import io.revtree.server.oidc.CodeFlow;
@@ -168,11 +172,24 @@ class AccessPropertyTest {
         }
         if (line.kind() == RequestLine.Kind.ADMIN) {
             assertThat(answers).allMatch(Answer::isRefusal);
-            answers = twins.stream().map(twin -> twin.send(ADMIN, request)).toList();
+            answers = twins.stream().map(twin -> sendAsAdmin(twin, request)).toList();
         }
         if (line.kind() == RequestLine.Kind.FAIL || answers.stream().allMatch(Answer::isSuccess)) {
             neverSucceeded.remove(line);
         }
+    }
+
+    /** The reconciler "staged" has a roll-out for just one request, since the waves of readable targets depend on hidden ones. */
+    private static Answer sendAsAdmin(Twin twin, RequestLine request) {
+        if (!request.toString().contains("staged")) {
+            return twin.send(ADMIN, request);
+        }
+        Bridge.CORE
+                .register(twin.root(), "staged", "/sites/*", "main", Message.class, RolloutPolicy.STORED.withWaves("1"))
+                .edit(true, LedgerEdit::advanceRollouts);
+        Answer answer = twin.send(ADMIN, request);
+        twin.root().reconcilers().forget("staged");
+        return answer;
     }
 
     private static List<String> refs(Twin twin) {
