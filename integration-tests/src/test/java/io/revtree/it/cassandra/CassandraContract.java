@@ -58,6 +58,7 @@ abstract class CassandraContract extends KvStoreContract {
     private String url() {
         String shared = Stand.shared(topology).url(tree);
         String url = scans ? Urls.withKeyspace(shared, Urls.keyspace(shared) + "_scans") : shared;
-        return UrlOptions.with(url, "clockSkew=" + clockSkew + "&pollInterval=100ms");
+        return UrlOptions.with(
+                url, "clockSkew=" + clockSkew + "&pollInterval=100ms&connectTimeout=30s&requestTimeout=60s");
     }
 }

@@ -49,8 +49,8 @@ final class Cassandra {
         for (int i = 0; i < count; i++) {
             int storage = i == 0 ? seed : Ports.free();
             String home = group.home(Engine.CASSANDRA);
-            String configuration =
-                    configuration(home, token(i, count), ports[i], storage, seed) + (guarded ? guards(home) : "");
+            String configuration = configuration(home, token(i, count), ports[i], storage, seed, count)
+                    + (guarded ? guards(home) : "");
             group.begin(new Launch(Engine.CASSANDRA, home, ports[i], List.of("-f"), answers(ports[i]))
                             .withFile("stand.yaml", configuration)
                             .withFile("rackdc.properties", "dc=" + datacentres.get(i) + "\nrack=rack1\n")
@@ -152,7 +152,9 @@ final class Cassandra {
                 """.formatted(home);
     }
 
-    private static String configuration(String home, BigInteger token, int port, int storage, int seed) {
+    private static String configuration(String home, BigInteger token, int port, int storage, int seed, int count) {
+        // A cluster must give up on a killed node. A single node is only ever slow, on a busy machine.
+        int timeoutSeconds = count == 1 ? 60 : 10;
         return """
                 cluster_name: revtree
                 num_tokens: 1
@@ -171,10 +173,10 @@ final class Cassandra {
                 saved_caches_directory: "%5$s/saved_caches"
                 cdc_raw_directory: "%5$s/cdc"
                 commitlog_sync: batch
-                request_timeout: 10s
-                read_request_timeout: 10s
-                range_request_timeout: 10s
-                write_request_timeout: 10s
+                request_timeout: %6$ds
+                read_request_timeout: %6$ds
+                range_request_timeout: %6$ds
+                write_request_timeout: %6$ds
                 cas_contention_timeout: 10s
                 commitlog_segment_size: 16MiB
                 auto_snapshot: false
@@ -195,6 +197,6 @@ final class Cassandra {
                   optional: true
                   keystore: "%5$s/server.pem"
                   ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}
-                """.formatted(token, seed, storage, port, home);
+                """.formatted(token, seed, storage, port, home, timeoutSeconds);
     }
 }
