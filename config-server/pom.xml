@@ -119,11 +119,6 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
-      <artifactId>config-reconciler</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.revtree</groupId>
       <artifactId>store-memory</artifactId>
       <scope>test</scope>
     </dependency>

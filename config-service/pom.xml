@@ -26,6 +26,10 @@
       <artifactId>config-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-reconciler</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>

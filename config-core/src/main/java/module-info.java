@@ -20,6 +20,8 @@ module io.revtree {
             io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service;
+    exports io.revtree.internal.workflow.call to
+            io.revtree.reconciler;
     exports io.revtree.internal.workflow.lease to
             io.revtree.reconciler;
     exports io.revtree.internal.workflow.ledger to
@@ -29,6 +31,7 @@ module io.revtree {
 
     // Codecs and utilities, which lead to no tree.
     exports io.revtree.internal.proto.json to
+            io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service,
             io.revtree.spring;

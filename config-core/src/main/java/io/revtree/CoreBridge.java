@@ -5,12 +5,14 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
 final class CoreBridge implements Bridge {
@@ -42,8 +44,19 @@ final class CoreBridge implements Bridge {
             String pattern,
             String branch,
             Class<? extends Message> type,
-            RolloutPolicy policy) {
-        return root.parts().ledgers().register(name, pattern, branch, type, policy);
+            RolloutPolicy policy,
+            @Nullable AgentSettings agents) {
+        return root.parts().ledgers().register(name, pattern, branch, type, policy, agents);
+    }
+
+    @Override
+    public List<String> reconcilerNames(ConfigRoot root) {
+        return root.parts().ledgers().names();
+    }
+
+    @Override
+    public @Nullable Ledger ledgerForAgents(ConfigRoot root, String name) {
+        return root.parts().ledgers().forAgents(name);
     }
 
     @Override

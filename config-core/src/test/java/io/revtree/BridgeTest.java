@@ -41,7 +41,18 @@ class BridgeTest {
     /** The records of a workflow, for the one module that runs it. */
     private static final Map<String, Set<String>> RECORDS = Map.of(
             "config-reconciler",
-            Set.of("Agenda", "Assignment", "LeaseKeeper", "Ledger", "LedgerEdit", "Read", "RolloutPolicy"),
+            Set.of(
+                    "Agenda",
+                    "AgentEdit",
+                    "AgentSettings",
+                    "Assignment",
+                    "CallEnding",
+                    "CallLimits",
+                    "LeaseKeeper",
+                    "Ledger",
+                    "LedgerEdit",
+                    "Read",
+                    "RolloutPolicy"),
             "config-service",
             Set.of("ProposalProtos", "ProposalRecords", "ProposedCommits"));
 

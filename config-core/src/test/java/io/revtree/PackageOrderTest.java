@@ -64,6 +64,7 @@ class PackageOrderTest {
             "io.revtree.internal.history.watch",
             "io.revtree.internal.workflow.records",
             "io.revtree.internal.workflow.lease",
+            "io.revtree.internal.workflow.call",
             "io.revtree.internal.workflow.rollout",
             "io.revtree.internal.workflow.ledger",
             "io.revtree.internal.workflow.apply",

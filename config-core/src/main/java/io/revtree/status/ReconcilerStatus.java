@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSeen when an instance last renewed or released the lease, by its own clock; null if none ever did
  * @param problem why the targets cannot be compared, such as a deleted branch; the numbers are then the recorded ones. Null for none
  * @param rollouts its roll-outs; null for a reconciler without waves
+ * @param notFetched the number of due targets that wait only for their agents, or for a free slot; null for a reconciler without agents
  */
 public record ReconcilerStatus(
         String name,
@@ -37,10 +38,11 @@ public record ReconcilerStatus(
         @Nullable String instance,
         @Nullable Instant lastSeen,
         @Nullable String problem,
-        @Nullable Rollouts rollouts) {
+        @Nullable Rollouts rollouts,
+        @Nullable Long notFetched) {
 
     /**
-     * Creates the status of a reconciler without waves.
+     * Creates the status of a reconciler without waves and agents.
      *
      * @param name see {@link #name()}
      * @param pattern see {@link #pattern()}
@@ -72,7 +74,7 @@ public record ReconcilerStatus(
             @Nullable String problem) {
         this(
                 name, pattern, branch, commit, targets, due, failing, drifted, oldestDue, paused, instance, lastSeen,
-                problem, null);
+                problem, null, null);
     }
 
     /**

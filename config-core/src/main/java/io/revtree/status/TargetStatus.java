@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextTry the time of the next call after a failure; null in other states
  * @param lastAttempt the time at which the last call failed; null if no call has failed since the last success
  * @param held why a due target gets no call, such as {@code waits for the window}; null if no roll-out or window holds it
+ * @param notFetched whether only its agent, or a free slot, is missing for a call; null for a reconciler without agents
  */
 public record TargetStatus(
         String path,
@@ -30,7 +31,8 @@ public record TargetStatus(
         @Nullable String error,
         @Nullable Instant nextTry,
         @Nullable Instant lastAttempt,
-        @Nullable String held) {
+        @Nullable String held,
+        @Nullable Boolean notFetched) {
 
     /**
      * Creates a status without the time of a last attempt, for a target that is not held.
@@ -55,7 +57,7 @@ public record TargetStatus(
             int attempts,
             @Nullable String error,
             @Nullable Instant nextTry) {
-        this(path, state, isRemoved, appliedCommit, appliedAt, dueSince, attempts, error, nextTry, null, null);
+        this(path, state, isRemoved, appliedCommit, appliedAt, dueSince, attempts, error, nextTry, null, null, null);
     }
 
     /** The state of a target. */

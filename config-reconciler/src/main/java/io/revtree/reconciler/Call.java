@@ -6,6 +6,8 @@ import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.reconciler.internal.engine.AssignedTarget;
+import io.revtree.reconciler.internal.engine.ErrorText;
 import io.revtree.store.StoreUnavailableException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -108,7 +110,7 @@ final class Call {
 
     /** Interrupts the call if its time or its lease is over; returns the time until that can next be the case. */
     long enforceLimits() {
-        long left = settings.timeout().toNanos() - (SystemCalls.nanoTime() - beganNanos);
+        long left = settings.limits().timeout().toNanos() - (SystemCalls.nanoTime() - beganNanos);
         if (lease.tenure() != tenure) {
             abandon();
         } else if (left <= 0 && interrupt(Phase.OVERDUE) && !isObservation()) {
@@ -212,7 +214,7 @@ final class Call {
             LOG.debug("Reconciler {}: the call for {} threw", reconciler, path(), trace);
         }
         Duration backoff =
-                fault instanceof PermanentFailure ? null : settings.backoff().after(attempt);
+                fault instanceof PermanentFailure ? null : settings.limits().backoffAfter(attempt);
         boolean isOfDevice = !(fault instanceof StoreUnavailableException || fault instanceof CorruptObjectException);
         return edit -> edit.failed(assignment, error, backoff, isOfDevice);
     }
@@ -223,7 +225,7 @@ final class Call {
     }
 
     private String timeOut() {
-        BigDecimal seconds = BigDecimal.valueOf(settings.timeout().toMillis(), 3);
+        BigDecimal seconds = BigDecimal.valueOf(settings.limits().timeout().toMillis(), 3);
         return "the call timed out after " + seconds.stripTrailingZeros().toPlainString() + " s";
     }
 

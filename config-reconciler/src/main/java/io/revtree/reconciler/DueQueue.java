@@ -1,10 +1,11 @@
 package io.revtree.reconciler;
 
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.ledger.Agenda;
 import io.revtree.internal.workflow.ledger.Agenda.Kind;
+import io.revtree.reconciler.internal.engine.Ranking;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -23,27 +24,21 @@ final class DueQueue {
     private final long tenure;
     private final long beganNanos = SystemCalls.nanoTime();
     private final Clock clock;
-    private final Duration backoffMax;
+    private final CallLimits limits;
 
     private Lane urgent = new Lane();
     private Lane ordinary = new Lane();
     private @Nullable Agenda known;
 
     /** Creates an empty queue, once the records have the number of the tenure. */
-    DueQueue(long tenure, Clock clock, Duration backoffMax) {
+    DueQueue(long tenure, Clock clock, CallLimits limits) {
         this.tenure = tenure;
         this.clock = clock;
-        this.backoffMax = backoffMax;
+        this.limits = limits;
     }
 
     long tenure() {
         return tenure;
-    }
-
-    /** Returns the state of the records that the queue mirrors; null if its last update failed. */
-    @Nullable
-    Agenda agenda() {
-        return known;
     }
 
     /** Returns the targets that are due because a commit was rolled back; null while a pause holds even these. */
@@ -134,7 +129,9 @@ final class DueQueue {
                 // A mended or retried target goes before those that only wait for their next try.
                 delayed.add(path, -elapsed());
             } else {
-                delayed.add(path, elapsed() + backoffLeft(nextTry));
+                delayed.add(
+                        path,
+                        elapsed() + limits.backoffLeft(clock.instant(), nextTry).toNanos());
             }
         }
 
@@ -157,12 +154,6 @@ final class DueQueue {
                     canaries.add(path);
                 }
             }
-        }
-
-        /** The time may be that of another machine's clock. */
-        private long backoffLeft(Instant nextTry) {
-            Duration left = Duration.between(clock.instant(), nextTry);
-            return left.isNegative() ? 0 : (left.compareTo(backoffMax) > 0 ? backoffMax : left).toNanos();
         }
 
         /** Returns the time until one of these targets can have a slot; {@link Long#MAX_VALUE} for never. */

@@ -1,6 +1,7 @@
 package io.revtree.reconciler;
 
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.call.CallLimits;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -19,15 +20,15 @@ final class OpenCalls {
     /** The numbers of calls that may begin: all together, and those that are not fresh. */
     record Slots(int free, int slow) {}
 
-    private final int concurrency;
+    private final CallLimits limits;
     private final Map<String, Call> calls = new ConcurrentSkipListMap<>();
     private final Workers workers;
     private final Thread watchdog;
 
     private volatile boolean isClosed;
 
-    OpenCalls(String reconciler, int concurrency) {
-        this.concurrency = concurrency;
+    OpenCalls(String reconciler, CallLimits limits) {
+        this.limits = limits;
         this.workers = new Workers("revtree-call-" + reconciler);
         this.watchdog = SystemCalls.daemon(this::watch, "revtree-timeouts-" + reconciler);
     }
@@ -57,7 +58,7 @@ final class OpenCalls {
         return calls.values().stream().noneMatch(Call::isRunning);
     }
 
-    /** Returns the free slots. Targets that have failed before are likely to hang, so they get at most half of all. */
+    /** Returns the free slots. */
     Slots slots() {
         int all = 0;
         int running = 0;
@@ -69,7 +70,7 @@ final class OpenCalls {
                 slow += call.isFresh() ? 0 : 1;
             }
         }
-        return new Slots(Math.min(concurrency - running, CALLS_MAX - all), Math.max(1, concurrency / 2) - slow);
+        return new Slots(Math.min(limits.concurrency() - running, CALLS_MAX - all), limits.retriesMax() - slow);
     }
 
     /** Lets the watchdog look at new calls, or at a lease that has changed. */

@@ -3,9 +3,13 @@ package io.revtree.reconciler;
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.reconciler.internal.engine.Engine;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +67,7 @@ public final class Reconciler implements AutoCloseable {
      * @return false for a standby, and after a stop
      */
     public boolean isActive() {
-        return engine.isActive();
+        return engine.lease().tenure() != 0;
     }
 
     /**
@@ -383,18 +387,42 @@ public final class Reconciler implements AutoCloseable {
                     type,
                     Objects.requireNonNull(driver, "the driver is null"),
                     instance,
-                    concurrency,
-                    timeout,
-                    new ReconcilerSettings.Backoff(backoffFirst, backoffMax),
-                    new ReconcilerSettings.Brakes(callsPerSecond, failuresMax, allowsMassRemoval),
+                    limits(),
                     isSealed,
-                    collectsGarbage,
                     observing,
                     waveCheck);
-            Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type, policy);
-            Engine engine = new Engine(root, ledger, settings);
-            engine.start();
-            return new Reconciler(name, engine);
+            Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type, policy, null);
+            return new Reconciler(name, new DriverDispatcher(root, ledger, settings).start());
+        }
+
+        /**
+         * Stores the reconciler for the tree's servers, which run it from then on; see docs/guides/agents.md. A further call replaces the
+         * settings, but keeps the waves unless it has some.
+         *
+         * @param reads the nodes and containers that every call gets
+         * @param readsReferences whether a call also gets the nodes that its target refers to
+         * @throws IllegalArgumentException if the builder has a check, an observer or an instance
+         * @throws io.revtree.ConfigException in the cases of {@link #start}, and if the name is that of a reconciler with a driver
+         */
+        public void registerForAgents(List<String> reads, boolean readsReferences) {
+            if (waveCheck != null || observing != null || !instance.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "the servers run a reconciler for agents, so it has no check, observer or instance");
+            }
+            AgentSettings agents = new AgentSettings(reads, readsReferences, isSealed, limits());
+            Ledger unused = Bridge.CORE.register(root, name, pattern, branch, type, policy, agents);
+        }
+
+        private CallLimits limits() {
+            return new CallLimits(
+                    concurrency,
+                    timeout,
+                    backoffFirst,
+                    backoffMax,
+                    callsPerSecond,
+                    failuresMax,
+                    allowsMassRemoval,
+                    collectsGarbage);
         }
     }
 }

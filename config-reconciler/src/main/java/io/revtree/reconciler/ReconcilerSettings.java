@@ -1,7 +1,7 @@
 package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
-import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.call.CallLimits;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -10,25 +10,11 @@ record ReconcilerSettings<M extends Message>(
         Class<M> type,
         Driver<M> driver,
         String instance,
-        int concurrency,
-        Duration timeout,
-        Backoff backoff,
-        Brakes brakes,
+        CallLimits limits,
         boolean isSealed,
-        boolean collectsGarbage,
+
         @Nullable Observing<M> observing,
         @Nullable WaveCheck check) {
-
-    record Backoff(Duration first, Duration max) {
-
-        /** Returns the pause after an attempt. Chance keeps targets that failed together from being retried together. */
-        Duration after(int attempt) {
-            double nanos = Math.min((double) max.toNanos(), Math.scalb((double) first.toNanos(), attempt - 1));
-            return Duration.ofNanos((long) (nanos * (1 - Math.floorMod(SystemCalls.random(), 1_000) / 5_000.0)));
-        }
-    }
-
-    record Brakes(double callsPerSecond, long failuresMax, boolean allowsMassRemoval) {}
 
     record Observing<M extends Message>(Duration interval, Reconciler.OnDrift response, DriftCheck<M> check) {}
 }

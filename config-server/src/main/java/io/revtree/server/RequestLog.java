@@ -3,6 +3,7 @@ package io.revtree.server;
 import io.revtree.server.grpc.GrpcHandler;
 import io.revtree.server.grpc.GrpcOutcome;
 import io.revtree.server.login.Logins;
+import io.revtree.server.resource.AgentResource;
 import io.revtree.server.resource.StoreResource;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -46,7 +47,8 @@ final class RequestLog extends Handler.Wrapper {
         GrpcOutcome grpc = GrpcHandler.isGrpc(request) ? GrpcOutcome.of(request) : null;
         Object status = grpc == null || grpc.isOk() ? response.getStatus() : grpc.status();
         Object[] parts = {request.getMethod(), path, status, Logins.name(request), nanos / 1_000_000};
-        if (response.getStatus() == 200 && POLLS.contains(path)) {
+        boolean isIdleAgent = response.getStatus() == 204 && routes.apply(path).equals(AgentResource.CALL);
+        if (isIdleAgent || (response.getStatus() == 200 && POLLS.contains(path))) {
             LOG.debug(LINE, parts);
         } else {
             LOG.info(LINE, parts);

@@ -17,6 +17,7 @@ import io.revtree.server.login.SessionStore;
 import io.revtree.server.login.Sessions;
 import io.revtree.server.oidc.CodeFlow;
 import io.revtree.server.oidc.Issuers;
+import io.revtree.server.resource.AgentResource;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
 import io.revtree.server.resource.StoreResource;
@@ -31,6 +32,7 @@ import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
+import io.revtree.service.agent.AgentService;
 import io.revtree.service.root.RootService;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
@@ -497,8 +499,8 @@ public final class RevtreeServer implements AutoCloseable {
         }
 
         /**
-         * Sets whether the server {@link ConfigRoot#keepDeadlines keeps the deadlines} of commits that other processes have made. A
-         * server that cannot write to its store must not. Its root keeps those of its own commits in any case.
+         * Sets whether the server {@link ConfigRoot#keepDeadlines keeps the deadlines} of commits that other processes have made, and
+         * runs the reconcilers for agents. A server that cannot write to its store must not. Its root keeps those of its own commits in any case.
          *
          * @param keeps true by default
          * @return this builder
@@ -596,12 +598,18 @@ public final class RevtreeServer implements AutoCloseable {
             Watches watches = new Watches();
             StoreResource storeResource = new StoreResource(store, budget);
             LoginResource login = new LoginResource(sessions, audit);
+            HttpResponses responses = new HttpResponses(site, limits, service, audit);
+            AgentService agents = new AgentService(root, service.codec());
+            if (!keepsDeadlines) {
+                agents.close();
+            }
             Routes routes = new Routes(
                     login,
                     new WatchResource(service, watches),
+                    new AgentResource(agents, responses),
                     storeResource,
                     metrics == null ? null : metrics::scrape);
-            HttpResponses responses = new HttpResponses(site, limits, service, audit);
+
             CodeFlow codeFlow = new CodeFlow(trusted, sessions, audit);
             HttpApi api = new HttpApi(site, admissions, limits, routes, login, codeFlow, readiness, responses);
             GrpcHandler grpc = new GrpcHandler(jetty, site, admissions, limits, audit, watches, readiness::isReady);
@@ -625,9 +633,11 @@ public final class RevtreeServer implements AutoCloseable {
                     metrics.watch(accessFile);
                 }
             }
-            List<AutoCloseable> toClose = new ArrayList<>(List.of(watches, grpc::endHealthWatches, storeResource));
+            List<AutoCloseable> toClose =
+                    new ArrayList<>(List.of(agents, watches, grpc::endHealthWatches, storeResource));
             if (keepsDeadlines) {
                 toClose.add(root.keepDeadlines());
+                agents.start();
             }
             if (retention != null) {
                 toClose.add(pruning(retention));

@@ -35,6 +35,7 @@ class PackageOrderTest {
             "io.revtree.service.client",
             "io.revtree.service.text",
             "io.revtree.service.folder",
+            "io.revtree.service.agent",
             FILTER,
             REVIEW,
             ROOT);

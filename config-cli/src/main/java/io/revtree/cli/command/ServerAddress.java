@@ -7,6 +7,7 @@ import io.revtree.service.TreeHead;
 import io.revtree.service.client.Credentials;
 import io.revtree.service.client.ServerClient;
 import io.revtree.service.value.Arguments;
+import io.revtree.store.StoreUrl;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +30,7 @@ final class ServerAddress implements TreeAddress {
 
     @Override
     public TreeConnection open(@Nullable String branch, @Nullable String author, Consumer<String> warnings) {
-        if (credentials == null) {
-            Credentials given = GivenToken.of(tokenFile, terminal);
-            credentials = given != null ? given : new SavedLogin(url, terminal, InstantSource.system());
-        }
-        ServerClient client = ServerClient.connect(url, credentials, warnings);
+        ServerClient client = ServerClient.connect(url, credentials(), warnings);
         TreeConnection tree = new TreeConnection(client, branch, client::close);
         try {
             if (branch != null) {
@@ -44,6 +41,20 @@ final class ServerAddress implements TreeAddress {
             tree.close();
             throw e;
         }
+    }
+
+    private Credentials credentials() {
+        if (credentials == null) {
+            Credentials given = GivenToken.of(tokenFile, terminal);
+            credentials = given != null ? given : new SavedLogin(url, terminal, InstantSource.system());
+        }
+        return credentials;
+    }
+
+    @Override
+    public StoreAddress store() {
+        String token = credentials().token();
+        return new StoreAddress(token == null ? url : StoreUrls.withOption(url, "token", StoreUrl.encode(token)));
     }
 
     @Override

@@ -46,6 +46,11 @@ public record StoreAddress(String url) implements TreeAddress {
         return open(branch, author, null, warnings);
     }
 
+    @Override
+    public StoreAddress store() {
+        return this;
+    }
+
     /** Opens the tree with private keys, or with null without any. */
     TreeConnection open(
             @Nullable String branch, @Nullable String author, @Nullable Keyring keyring, Consumer<String> warnings) {

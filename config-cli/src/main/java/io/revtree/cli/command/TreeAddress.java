@@ -50,6 +50,9 @@ public sealed interface TreeAddress permits StoreAddress, ServerAddress {
      */
     TreeConnection open(@Nullable String branch, @Nullable String author, Consumer<String> warnings);
 
+    /** Returns the store itself, which a server offers only to admins. */
+    StoreAddress store();
+
     /** Returns the options that choose this address, for a suggested command. They have no secret. */
     String options();
 }

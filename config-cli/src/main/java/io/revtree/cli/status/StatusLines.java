@@ -14,6 +14,7 @@ import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,19 +70,22 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
     private void printHead(ReconcilerStatus status) {
         Style style = out.style();
         Rollouts rollouts = status.rollouts();
+        long notFetched = Objects.requireNonNullElse(status.notFetched(), 0L);
         out.line(style.heading(status.name()) + ": " + status.applied() + " of " + status.targets() + " applied"
                 + (status.due() == 0 ? "" : ", " + status.due() + " due")
                 + (status.failing() == 0 ? "" : " (" + style.removed(status.failing() + " failing") + ")")
                 + (rollouts == null || rollouts.held() == 0 ? "" : ", " + rollouts.held() + " of them held")
+                + (notFetched == 0 ? "" : ", " + notFetched + " not fetched")
                 + (status.drifted() == 0 ? "" : ", " + style.removed(status.drifted() + " drifted"))
                 + (status.oldestDue() == null ? "" : "; the oldest became due " + style.moment(status.oldestDue())));
         if (!status.pattern().isEmpty()) { // damaged records have none
-            out.line("  follows " + status.pattern() + " on " + status.branch());
+            out.line("  follows " + status.pattern() + " on " + status.branch()
+                    + (status.notFetched() == null ? "" : ", for agents"));
         }
         if (status.instance() != null) {
             out.line("  runs in " + Text.plain(status.instance()));
         } else {
-            out.line("  " + style.conflict("NO INSTANCE IS RUNNING")
+            out.line("  " + style.conflict(status.notFetched() == null ? "NO INSTANCE IS RUNNING" : "NO SERVER RUNS IT")
                     + (status.lastSeen() == null ? "" : "; the last one was seen " + style.moment(status.lastSeen())));
         }
         if (status.paused() != null) {
@@ -122,6 +126,7 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
                 + target.state().name().toLowerCase(Locale.ROOT)
                 + (target.isRemoved() ? ", removed from the tree" : "")
                 + (target.held() == null ? "" : ", " + Text.plain(target.held()))
+                + (Boolean.TRUE.equals(target.notFetched()) ? ", not fetched" : "")
                 + (target.attempts() == 0 ? "" : ", " + Text.count(target.attempts(), "attempt", "attempts"))
                 + (target.nextTry() == null ? "" : ", next try " + style.moment(target.nextTry())));
         List<String> lines = linesOf(target.error());

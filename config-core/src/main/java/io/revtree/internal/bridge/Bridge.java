@@ -28,6 +28,7 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.pattern.PathPattern;
+import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.lang.reflect.Constructor;
@@ -121,14 +122,22 @@ public interface Bridge {
     /** Returns differences with the values that a migration has dropped, as a watch tells them. No rewrite may lie between their states. */
     ConfigDiff unconverted(ConfigDiff diff);
 
-    /** Registers a reconciler, and returns its records. */
+    /** Registers a reconciler, and returns its records. With settings for agents, the servers run it. */
     Ledger register(
             ConfigRoot root,
             String name,
             String pattern,
             String branch,
             Class<? extends Message> type,
-            RolloutPolicy policy);
+            RolloutPolicy policy,
+            @Nullable AgentSettings agents);
+
+    /** Returns the names of all reconcilers, by one call of the store. */
+    List<String> reconcilerNames(ConfigRoot root);
+
+    /** Returns the records of a reconciler that the servers run; null if there is no such reconciler. */
+    @Nullable
+    Ledger ledgerForAgents(ConfigRoot root, String name);
 
     /** The count of the targets that a previewed commit would make due. */
     @FunctionalInterface

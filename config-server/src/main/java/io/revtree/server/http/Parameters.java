@@ -119,7 +119,7 @@ public final class Parameters {
     }
 
     /** Returns the time that a parameter gives, such as {@code 10m}; null if it is not given. */
-    private @Nullable Duration duration(String name) {
+    public @Nullable Duration duration(String name) {
         String value = text(name);
         try {
             return value == null ? null : TimeText.duration(value);

@@ -32,8 +32,9 @@ public final class Routes {
     /** Paths that are answered before a login. */
     public static final List<String> OPEN = List.of("/livez", "/readyz", LoginResource.CODE_PATH);
 
-    /** Paths that also answer a caller to whom no rule grants anything, who must be able to learn that and to log out. */
-    public static final Set<String> WITHOUT_RIGHTS = Set.of("/v1/caller", "/v1/login");
+    /** Paths that also answer a caller who may read nothing: it must be able to learn that and to log out, and may be an agent. */
+    public static final Set<String> WITHOUT_RIGHTS =
+            Set.of("/v1/caller", "/v1/login", AgentResource.CALL, AgentResource.REPORT);
 
     private final List<Route> all;
 
@@ -44,7 +45,12 @@ public final class Routes {
     private final List<Route> wide;
 
     /** @param metrics returns the metrics in the format of Prometheus; null for a server without them */
-    public Routes(LoginResource login, WatchResource watches, StoreResource store, @Nullable Supplier<String> metrics) {
+    public Routes(
+            LoginResource login,
+            WatchResource watches,
+            AgentResource agents,
+            StoreResource store,
+            @Nullable Supplier<String> metrics) {
         all = new ArrayList<>(List.of(
                 new Route("GET", "/v1/tree/*", READ, TreeRead::reply),
                 new Route("PUT", "/v1/tree/*", WRITE, TreeResource::put),
@@ -81,6 +87,8 @@ public final class Routes {
                 new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
                 new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
                 new Route("GET", "/v1/watch", READ, watches::watch),
+                new Route("POST", AgentResource.CALL, READ, agents::await),
+                new Route("POST", AgentResource.REPORT, READ, agents::report),
                 new Route("GET", "/v1/caller", READ, ServerResource::caller),
                 new Route("POST", "/v1/login", READ, login::begin),
                 new Route("DELETE", "/v1/login", READ, login::end),

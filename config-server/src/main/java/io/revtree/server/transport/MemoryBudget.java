@@ -49,6 +49,7 @@ public final class MemoryBudget {
 
     private static final String SHARE = Share.class.getName();
 
+    private final int requestsMax;
     private final Semaphore requests;
     private final Semaphore transit;
     private final long bodiesBytes;
@@ -66,7 +67,8 @@ public final class MemoryBudget {
      */
     public MemoryBudget(long heapBytes, long waitMillisMax, Supplier<Server> server) {
         long heap = Math.min(heapBytes, 1L << 40); // a heap can have no limit
-        this.requests = new Semaphore((int) (heap / HEAP_BYTES_PER_REQUEST));
+        this.requestsMax = (int) (heap / HEAP_BYTES_PER_REQUEST);
+        this.requests = new Semaphore(requestsMax);
         this.transit = new Semaphore((int) Math.min(Math.min(heap / 32, 4 * MIB + heap / 64), Integer.MAX_VALUE));
         this.bodiesBytes = Math.min(heap / 8, 16 * MIB + heap / 16);
         this.bodies = new RequestLimit(bodiesBytes, waitMillisMax, server);
@@ -74,6 +76,11 @@ public final class MemoryBudget {
         this.workKib = new Semaphore((int) (workBytes / KIB), true);
         this.readKib = new Semaphore((int) (workBytes / 2 / KIB));
         this.waitMillisMax = waitMillisMax;
+    }
+
+    /** Returns how many requests can be open at a time. */
+    public int requestsMax() {
+        return requestsMax;
     }
 
     /** Returns the size of the largest body that can be received. */

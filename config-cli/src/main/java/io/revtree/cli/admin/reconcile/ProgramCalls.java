@@ -7,6 +7,8 @@ import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Target;
 import io.revtree.reconciler.WaveCheck;
+import io.revtree.reconciler.internal.engine.CallInput;
+import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -20,17 +22,14 @@ import java.util.stream.Collectors;
  */
 record ProgramCalls(CallInput input, Consumer<String> log) {
 
-    /** EX_DATAERR of sysexits.h. */
-    private static final int PERMANENT = 65;
-
     /** The exit code of diff and cmp for a difference. */
     private static final int DRIFTED = 1;
 
     Driver<Message> driver(UserProgram program) {
         return target -> {
-            UserProgram.Exit exit = run(program, target);
+            ProgramExit exit = run(program, target);
             if (exit.code() != 0) {
-                throw exit.code() == PERMANENT ? new PermanentFailure(error(exit)) : new CommandFault(error(exit));
+                throw exit.isPermanentFailure() ? new PermanentFailure(exit.error()) : new CommandFault(exit.error());
             }
             String removed = target.movedTo() == null ? " is removed" : " has moved to " + target.movedTo();
             log.accept(target.path() + (target.isRemoved() ? removed : " is applied"));
@@ -39,12 +38,12 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
 
     DriftCheck<Message> driftCheck(UserProgram program) {
         return target -> {
-            UserProgram.Exit exit = run(program, target);
+            ProgramExit exit = run(program, target);
             if (exit.code() == 0) {
                 return null;
             }
             if (exit.code() != DRIFTED) {
-                throw new CommandFault(error(exit));
+                throw new CommandFault(exit.error());
             }
             return exit.output().isEmpty() ? "the device differs from the tree" : exit.output();
         };
@@ -52,24 +51,20 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
 
     static WaveCheck waveCheck(UserProgram program) {
         return targets -> {
-            UserProgram.Exit exit =
+            ProgramExit exit =
                     program.run(targets.stream().map(path -> path + "\n").collect(Collectors.joining()));
             if (exit.code() != 0) {
-                throw new CommandFault(error(exit));
+                throw new CommandFault(exit.error());
             }
         };
     }
 
-    private UserProgram.Exit run(UserProgram program, Target<Message> target) throws IOException, InterruptedException {
+    private ProgramExit run(UserProgram program, Target<Message> target) throws IOException, InterruptedException {
         try {
-            return program.run(input.of(target));
+            return program.run(input.of(target, path -> target.view()) + "\n");
         } catch (InterruptedException e) {
             log.accept("the command for " + target.path() + " was killed");
             throw e;
         }
-    }
-
-    private static String error(UserProgram.Exit exit) {
-        return "exit code " + exit.code() + (exit.output().isEmpty() ? "" : ": " + exit.output());
     }
 }

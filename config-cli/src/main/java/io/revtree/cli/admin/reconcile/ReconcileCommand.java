@@ -14,6 +14,10 @@ import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.Output;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.internal.engine.CallInput;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.root.RootService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +37,7 @@ import picocli.CommandLine.Parameters;
         name = "reconcile",
         customSynopsis = {
             "revtree reconcile RECONCILER PATTERN [OPTIONS] -- COMMAND [ARGUMENT...]",
+            "       revtree reconcile RECONCILER PATTERN [OPTIONS] --agents",
             "       revtree reconcile --forget RECONCILER"
         },
         description = {
@@ -43,7 +48,7 @@ import picocli.CommandLine.Parameters;
                     + " the node waits for a change or for revtree retry; after other codes, it is tried again. The end"
                     + " of the output of a failed command is shown by revtree status.",
             "Of several processes with the same name, one works and the others stand by. Each runs until Ctrl-C. It"
-                    + " needs the store itself; only --forget works with --server."
+                    + " needs the store itself; only --agents and --forget work with --server."
         },
         footer = {
             "",
@@ -51,6 +56,7 @@ import picocli.CommandLine.Parameters;
             "  revtree reconcile push '/sites/*/switches/*' -- ./push.sh",
             "  revtree reconcile push '/devices/*' --refs --read /dns --timeout 2m -- python3 push.py",
             "  revtree reconcile push '/devices/*' --waves 1,10%%,100%% --soak 10m -- ./push.sh",
+            "  revtree reconcile web '/hosts/*' --refs --agents",
             "  revtree reconcile push '/devices/*' --store 'http://localhost?token=$${env:TOKEN}' -- ./push.sh"
         })
 public final class ReconcileCommand extends ServiceCommand {
@@ -64,6 +70,10 @@ public final class ReconcileCommand extends ServiceCommand {
     private static final Duration ROLE_INTERVAL = Duration.ofSeconds(1);
     private static final Set<String> OPTIONS_OF_FORGET =
             Set.of("--forget", "--store", "--server", "--token-file", "--branch", "--color", "--stacktrace");
+
+    /** The options that need a process or a program of the reconciler's own. */
+    private static final List<String> OPTIONS_OF_PROCESS =
+            List.of("--check", "--observe", "--observe-every", "--repair", "--listen", "--instance", "--key-file");
 
     @Parameters(
             index = "0",
@@ -104,7 +114,15 @@ public final class ReconcileCommand extends ServiceCommand {
             description = "Serve /metrics, /healthz and /readyz, without a token; the host is by default 127.0.0.1.")
     private @Nullable String address;
 
-    @Option(names = "--forget", description = "Delete all records of the reconciler, which must not be running.")
+    @Option(
+            names = "--agents",
+            description =
+                    "Store the reconciler and its options for the servers, which hand its calls to revtree agent.")
+    private boolean hasAgents;
+
+    @Option(
+            names = "--forget",
+            description = "Delete all records of the reconciler, which must not be running unless it is for agents.")
     private boolean forgets;
 
     @Mixin
@@ -120,6 +138,10 @@ public final class ReconcileCommand extends ServiceCommand {
     protected void run(Output out) {
         if (forgets) {
             forget();
+            return;
+        }
+        if (hasAgents) {
+            registerForAgents();
             return;
         }
         // Without the separator, a pattern that the shell has expanded to names of files would become the command.
@@ -143,6 +165,33 @@ public final class ReconcileCommand extends ServiceCommand {
         note(name + " is forgotten; a reconciler with this name calls every target again");
     }
 
+    private void registerForAgents() {
+        String targets = pattern;
+        if (targets == null || !command.isEmpty()) {
+            throw usage("--agents takes the name and one PATTERN in quotes; the command belongs to revtree agent");
+        }
+        for (String option : OPTIONS_OF_PROCESS) {
+            if (spec().commandLine().getParseResult().hasMatchedOption(option)) {
+                throw usage(
+                        "the servers run a reconciler for agents, with their own key file and without programs; leave out "
+                                + option);
+            }
+        }
+        String branch;
+        try (TreeConnection tree = openToRead()) {
+            branch = tree.branch();
+        }
+        try (OpenTree tree = OpenTree.load(address().store().urlToWrite(), branch, "", null, new ConfigObserver() {})) {
+            checkReferences(tree.root().head().schema());
+            Reconciler.Builder<Message> builder = Reconciler.builder(tree.root(), name, targets, Message.class);
+            options.applyTo(builder);
+            waves.applyTo(builder, Map.of());
+            builder.registerForAgents(reads, readsReferences);
+        }
+        note("the servers run " + name + " on the branch " + branch + " from now on; start revtree agent " + name
+                + " PATH for its targets");
+    }
+
     @SuppressWarnings("try") // the gauges only need closing
     private void reconcile(String targets, StoreAddress store) {
         if (options.isSealed() && keyFile.isGiven()) {
@@ -157,16 +206,14 @@ public final class ReconcileCommand extends ServiceCommand {
                         open(store, keyring, monitoring == null ? new ConfigObserver() {} : monitoring.newObserver())) {
             ConfigRoot root = tree.root();
             Schema schema = root.head().schema();
-            if (readsReferences && !schema.hasRules()) {
-                throw usage(
-                        "--refs finds nothing in a tree without rules; revtree schema --rules --refers-to declares a reference");
-            }
+            checkReferences(schema);
             if (keyring != null) {
                 keyring.checkOpens(schema.sealingKey());
             }
-            ProgramCalls calls = new ProgramCalls(new CallInput(root, reads, readsReferences), this::log);
+            ProgramCalls calls = new ProgramCalls(input(root), this::log);
             Reconciler.Builder<Message> builder = Reconciler.builder(root, name, targets, Message.class);
-            options.applyTo(
+            options.applyTo(builder);
+            options.observe(
                     builder,
                     observer -> calls.driftCheck(new UserProgram(List.of(observer), environment, options.timeout())));
             waves.applyTo(builder, environment);
@@ -187,6 +234,21 @@ public final class ReconcileCommand extends ServiceCommand {
                 log("stopping; open calls get ten seconds");
             }
             log("stopped");
+        }
+    }
+
+    private CallInput input(ConfigRoot root) {
+        TreeService service = new RootService(root, false);
+        TreeState head = service.at(null);
+        List<String> containers =
+                reads.stream().filter(path -> head.place(path).isContainer()).toList();
+        return new CallInput(service.codec(), reads, containers::contains, readsReferences);
+    }
+
+    private void checkReferences(Schema schema) {
+        if (readsReferences && !schema.hasRules()) {
+            throw usage(
+                    "--refs finds nothing in a tree without rules; revtree schema --rules --refers-to declares a reference");
         }
     }
 

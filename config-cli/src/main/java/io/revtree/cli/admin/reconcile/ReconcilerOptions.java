@@ -88,10 +88,9 @@ final class ReconcilerOptions {
     /**
      * Gives the settings to a builder.
      *
-     * @param checks makes the check for drift from the name of a program
      * @throws UsageFault if a value is out of range
      */
-    void applyTo(Reconciler.Builder<Message> builder, Function<String, DriftCheck<Message>> checks) {
+    void applyTo(Reconciler.Builder<Message> builder) {
         builder.allowMassRemoval(allowsMassRemoval).sealed(isSealed).collectGarbage(!leavesGarbage);
         set("--concurrency", concurrency, builder::concurrency);
         set("--timeout", timeout, builder::timeout);
@@ -99,6 +98,10 @@ final class ReconcilerOptions {
         set("--calls-per-second", callsPerSecond, builder::callsPerSecond);
         set("--pause-after", pauseAfter, builder::pauseAfterFailures);
         set("--instance", instance, builder::instance);
+    }
+
+    /** @param checks makes the check for drift from the name of a program */
+    void observe(Reconciler.Builder<Message> builder, Function<String, DriftCheck<Message>> checks) {
         if (observer != null) {
             builder.observe(
                     interval == null ? Duration.ofMinutes(10) : interval,

@@ -1,6 +1,7 @@
 package io.revtree.cli.admin.reconcile;
 
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,14 +38,6 @@ final class UserProgram {
     private final List<String> launcher;
     private final Map<String, String> environment;
     private final Duration timeout;
-
-    /**
-     * The end of one run.
-     *
-     * @param code the exit code
-     * @param output the last lines of stderr, or of stdout if stderr has none. They can have secrets
-     */
-    record Exit(int code, String output) {}
 
     /**
      * Finds a program.
@@ -131,7 +124,7 @@ final class UserProgram {
      * @throws InterruptedException if the thread is interrupted; the program and its {@link ProcessFamily} have then ended
      */
     @SuppressWarnings("try") // the watchdog only needs closing
-    Exit run(String input) throws IOException, InterruptedException {
+    ProgramExit run(String input) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         builder.environment().putAll(environment);
@@ -164,7 +157,7 @@ final class UserProgram {
         writer.start();
     }
 
-    private static Exit await(Process process) throws IOException, InterruptedException {
+    private static ProgramExit await(Process process) throws IOException, InterruptedException {
         // The JDK closes both pipes when the process ends.
         OutputTail stdout = new OutputTail(process.getInputStream());
         OutputTail stderr = new OutputTail(process.getErrorStream());
@@ -177,6 +170,6 @@ final class UserProgram {
         }
         int code = process.exitValue();
         String errors = stderr.lines(code > SIGNALS);
-        return new Exit(code, errors.isEmpty() ? stdout.lines(code > SIGNALS) : errors);
+        return new ProgramExit(code, errors.isEmpty() ? stdout.lines(code > SIGNALS) : errors);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.cli.RunningCommand;
-import io.revtree.cli.admin.reconcile.UserProgram.Exit;
+import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,19 +51,19 @@ class UserProgramTest {
     @Test
     void argumentsReachTheProgramAsTheyAre() throws Exception {
         assertThat(new UserProgram(List.of("echo", "$HOME", "*", "a;b"), Map.of(), NEVER).run(""))
-                .isEqualTo(new Exit(0, "$HOME * a;b"));
+                .isEqualTo(new ProgramExit(0, "$HOME * a;b"));
     }
 
     @Test
     void theOutputIsStderrOrElseStdout() throws Exception {
-        assertThat(script("echo out; echo err >&2; exit 3").run("")).isEqualTo(new Exit(3, "err"));
-        assertThat(script("cat; echo >&2; exit 65").run("Söhne")).isEqualTo(new Exit(65, "Söhne"));
+        assertThat(script("echo out; echo err >&2; exit 3").run("")).isEqualTo(new ProgramExit(3, "err"));
+        assertThat(script("cat; echo >&2; exit 65").run("Söhne")).isEqualTo(new ProgramExit(65, "Söhne"));
     }
 
     @Test
     void aProgramNeedNotReadALargeInputAndMayEchoIt() throws Exception {
-        assertThat(script("true").run(LARGE)).isEqualTo(new Exit(0, ""));
-        assertThat(script("cat; echo; echo end").run(LARGE)).isEqualTo(new Exit(0, "end"));
+        assertThat(script("true").run(LARGE)).isEqualTo(new ProgramExit(0, ""));
+        assertThat(script("cat; echo; echo end").run(LARGE)).isEqualTo(new ProgramExit(0, "end"));
     }
 
     @Test
@@ -84,13 +84,13 @@ class UserProgramTest {
 
     @Test
     void theUnfinishedLineOfAKilledProgramIsLeftOut() throws Exception {
-        assertThat(script("printf 'whole\\nhal'; kill -9 $$").run("")).isEqualTo(new Exit(137, "whole"));
+        assertThat(script("printf 'whole\\nhal'; kill -9 $$").run("")).isEqualTo(new ProgramExit(137, "whole"));
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void aDaemonThatKeepsThePipesOpenNeitherDelaysTheEndNorIsKilled() throws Exception {
-        Exit exit = script("exec 3<&0; sleep 600 <&3 & echo $!").run(LARGE);
+        ProgramExit exit = script("exec 3<&0; sleep 600 <&3 & echo $!").run(LARGE);
         try {
             assertThat(isRunning(exit.output())).isTrue();
         } finally {
@@ -110,7 +110,7 @@ class UserProgramTest {
                 for n in $(seq 200); do (sleep 600 & echo $! >>pids); touch forking; sleep 0.005; done
                 wait
                 """);
-        FutureTask<Exit> run = new FutureTask<>(() -> program.run(LARGE));
+        FutureTask<ProgramExit> run = new FutureTask<>(() -> program.run(LARGE));
         Thread caller = new Thread(run);
         caller.start();
         RunningCommand.await(

@@ -25,6 +25,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The feature of a reconciler's side branch that has waves. Its state needs it, not its types. */
     public static final String ROLLOUTS = "rollouts";
 
+    /** The same for a reconciler that the servers run for agents. */
+    public static final String AGENTS = "agents";
+
     private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
 
     /**
@@ -56,8 +59,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
 
     /** Returns the body with the features that follow from its types. */
     SchemaBody ofTypes() {
-        return requiring(
-                required.stream().filter(feature -> !feature.equals(ROLLOUTS)).toList());
+        return requiring(required.stream()
+                .filter(feature -> !feature.equals(ROLLOUTS) && !feature.equals(AGENTS))
+                .toList());
     }
 
     public byte[] encode() {

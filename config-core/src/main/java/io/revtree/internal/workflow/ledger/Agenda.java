@@ -1,6 +1,7 @@
 package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.RolloutReport;
 import io.revtree.internal.workflow.rollout.Roster;
@@ -38,7 +39,8 @@ public final class Agenda {
      * @param since the sequence of the first commit that it needs a call for; for an addition, of the one that added its node
      * @param hasFailed whether its last call failed
      * @param nextTry the end of its backoff; null for none, as after a change or a retry
-     * @param openLease the number of the lease under which a call is open; 0 for none
+     * @param openNumber the number of its open call; 0 for none
+     * @param openLease the number of the lease under which that call has begun
      * @param openTimeout the time-out of that call
      * @param isUrgent whether it is due because a commit was rolled back, so that no brake holds it
      * @param isCanary whether it is in a first wave, for which all later changes wait
@@ -48,6 +50,7 @@ public final class Agenda {
             long since,
             boolean hasFailed,
             @Nullable Instant nextTry,
+            long openNumber,
             long openLease,
             Duration openTimeout,
             boolean isUrgent,
@@ -141,6 +144,10 @@ public final class Agenda {
         return Duration.of(holds.staging().getPolicy().getWaveTimeout(), ChronoUnit.MICROS);
     }
 
+    public AgentSettings agentSettings() {
+        return AgentSettings.of(records.header().getAgents());
+    }
+
     public boolean isPaused() {
         return records.header().getPause() != Header.Pause.NONE;
     }
@@ -207,6 +214,7 @@ public final class Agenda {
                 kind(row) == Kind.ADDITION ? Records.added(row) : row.getSince(),
                 !row.getError().isEmpty(),
                 row.getNextTry() == 0 ? null : CommitObject.instant(row.getNextTry()),
+                row.getOpen().getNumber(),
                 row.getOpen().getLease(),
                 Duration.ofMillis(row.getOpen().getTimeoutMillis()),
                 Records.isUrgent(row),

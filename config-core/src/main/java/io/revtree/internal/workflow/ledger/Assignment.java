@@ -11,6 +11,7 @@ import io.revtree.internal.check.secrets.DriverSecrets;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.ReadHooks;
+import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
@@ -172,6 +173,13 @@ public final class Assignment {
                         repository.settings().keyring(),
                         revealed,
                         isCopy);
+    }
+
+    /** Returns whether a path names a container, which need not exist. */
+    public boolean isContainer(String place) {
+        return ResolvedPath.of(programTree().context().rootType(), ConfigPath.parse(place))
+                        .container()
+                != null;
     }
 
     /** Records a read. The call must not succeed if this throws. */

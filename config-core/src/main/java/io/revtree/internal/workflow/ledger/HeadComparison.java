@@ -113,7 +113,8 @@ final class HeadComparison {
             compareSome(List.copyOf(affected));
         }
         appeared.forEach(this::countAsAdded);
-        if (affected == null || !affected.isEmpty()) {
+        // The agent of a new path must not wait for that of the old one, which may be gone.
+        if (!records.hasAgents() && (affected == null || !affected.isEmpty())) {
             followMoves();
         }
         if (continues && records.pending().findAny().isPresent()) {
@@ -214,6 +215,15 @@ final class HeadComparison {
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // The target is due all the same.
         }
+    }
+
+    /** Returns whether a rollback has made a target due, and no later commit has changed it. */
+    boolean isRollback(Pending row) {
+        CommitState after = row.getTakeBack() == 0 ? null : timeline.at(row.getTakeBack());
+        String path = Records.path(row);
+        return after == null
+                ? row.getTakeBack() > 0
+                : stages.fingerprint(after, path).equals(stages.fingerprint(head, path));
     }
 
     /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */

@@ -1,7 +1,9 @@
 package io.revtree.internal.workflow.ledger;
 
+import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
-import io.revtree.FaultKind;
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
 import io.revtree.ReconcilerException;
 import io.revtree.Registration;
 import io.revtree.internal.commit.branch.Branch;
@@ -13,19 +15,20 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.ledger.LedgerProtos.Fetched;
 import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.store.BlobId;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -55,8 +58,7 @@ public final class Ledger {
     private final Views views;
     private final Merges merges;
     private final String name;
-    private final String pattern;
-    private final String branchName;
+    private final LedgerSubject subject;
     private final SideBranch<Records> side;
 
     /** The options of this instance, for records that it creates again. */
@@ -72,21 +74,13 @@ public final class Ledger {
         }
     });
 
-    Ledger(
-            Repository repository,
-            Branches branches,
-            Views views,
-            Merges merges,
-            String name,
-            String pattern,
-            String branch) {
+    Ledger(Repository repository, Branches branches, Views views, Merges merges, String name, LedgerSubject subject) {
         this.repository = repository;
         this.branches = branches;
         this.views = views;
         this.merges = merges;
         this.name = name;
-        this.pattern = pattern;
-        this.branchName = branch;
+        this.subject = subject;
         this.side = sideBranch(repository, name);
     }
 
@@ -97,7 +91,7 @@ public final class Ledger {
                 Header.getDefaultInstance(),
                 Records::new,
                 (records, tree) -> records.toTree(),
-                records -> records.hasWaves() ? List.of(SchemaBody.ROLLOUTS) : List.of());
+                Records::features);
     }
 
     static LeaseRef lease(Repository repository, String name) {
@@ -141,11 +135,11 @@ public final class Ledger {
      * copy: they do not tell what the devices have.
      */
     public void register() {
-        register(null);
+        register(null, null);
     }
 
-    /** Does the same for an instance that starts, and stores its options. */
-    void register(@Nullable RolloutPolicy given) {
+    /** Does the same for an instance that starts, or for an admin who describes agents, and stores the options. */
+    void register(@Nullable RolloutPolicy given, @Nullable AgentSettings agents) {
         policy = Objects.requireNonNullElse(given, policy);
         Records stored = side.read();
         long number = stored == null ? 0 : stored.header().getLease();
@@ -161,39 +155,34 @@ public final class Ledger {
             }
             lease().create(number + 1);
         }
+        if (subject.hasAgents() && agents == null) {
+            return; // a server must not bring back a reconciler that an admin has forgotten
+        }
         commit(records -> {
             boolean isNew = !records.isRegistered();
             if (isNew) {
-                records.header().setPattern(pattern).setBranch(branchName).setCollected(repository.now());
+                records.header()
+                        .setPattern(subject.pattern())
+                        .setBranch(branch())
+                        .setCollected(repository.now());
+            } else {
+                subject.checkIsOf(name, records);
             }
-            checkIsOwn(records);
+            if (agents != null) {
+                // A server can begin calls before any holder of the lease has raised their numbers.
+                records.header()
+                        .setAgents(agents.stored().setRegistered(subject.agentsSince()))
+                        .setCall(Math.max(records.header().getCall(), subject.agentsSince()));
+            }
             if (isNew || given != null) {
                 policy.storeIn(name, records);
             }
         });
     }
 
-    private void checkIsOwn(Records records) {
-        Header.Builder header = records.header();
-        if (!records.isRegistered()) {
-            throw forgotten();
-        }
-        if (!isFor(records)) {
-            throw new ReconcilerException(
-                    FaultKind.CONFLICT,
-                    "the reconciler " + name + " has the pattern " + header.getPattern() + " on the branch "
-                            + header.getBranch() + ", not " + pattern + " on " + branchName
-                            + "; choose another name, or delete its records with revtree reconcile --forget " + name);
-        }
-    }
-
-    private ReconcilerException forgotten() {
-        return new ReconcilerException(FaultKind.NOT_FOUND, "the reconciler " + name + " was forgotten");
-    }
-
     /** Registers a callback for signs that the branch or the records have changed. It must be quick. */
     public Registration onChange(Runnable callback) {
-        Branch branch = branches.open(branchName);
+        Branch branch = branches.open(branch());
         var ofRecords =
                 repository.store().watchRefs(HeadRef.PREFIX + SideRefs.RECONCILER + name, hint -> callback.run());
         Registration ofOthers;
@@ -234,7 +223,7 @@ public final class Ledger {
         AtomicReference<@Nullable Holds> holds = new AtomicReference<>();
         Records committed = side.commitIfExists(
                 records -> {
-                    checkIsOwn(records);
+                    subject.checkIsOf(name, records);
                     if (savesCursor) {
                         records.saveCursor();
                     }
@@ -247,7 +236,7 @@ public final class Ledger {
                 },
                 () -> Objects.requireNonNull(last.get()).resealer().hasSealed());
         if (committed == null) {
-            throw forgotten();
+            throw LedgerSubject.forgotten(name);
         }
         return new Agenda(committed, Objects.requireNonNull(last.get()).head(), Objects.requireNonNull(holds.get()));
     }
@@ -266,6 +255,62 @@ public final class Ledger {
         return stored != null && stored.storedId().equals(agenda.records().storedId());
     }
 
+    /** Reads the settings for agents; returns null if the records are gone, or belong to another reconciler now. */
+    public @Nullable AgentSettings readAgentSettings() {
+        Records stored = side.read();
+        return stored != null && subject.equals(LedgerSubject.of(stored))
+                ? AgentSettings.of(stored.header().getAgents())
+                : null;
+    }
+
+    /** Returns the input of an agent's call once more, without its reads; null if the call is not open, or its commit is gone. */
+    public @Nullable Assignment readFetched(String path, long number) {
+        return side.<@Nullable Assignment>read(records -> {
+            Pending row = records == null ? null : records.pending(path);
+            CommitState state =
+                    row == null || !row.getOpen().hasFetched() || row.getOpen().getNumber() != number
+                            ? null
+                            : stateOf(row.getOpen().getFetched());
+            return records == null || row == null || state == null
+                    ? null
+                    : new Assignment(
+                            this,
+                            state,
+                            path,
+                            records.result(path),
+                            row,
+                            new Assignment.Attempt(number, row.getAttempts(), false));
+        });
+    }
+
+    private @Nullable CommitState stateOf(Fetched fetched) {
+        BlobId id = RecordIds.id(fetched.getCommit());
+        CommitState known = recent.get(id);
+        if (known != null && known.birth() == fetched.getBirth()) {
+            return known;
+        }
+        try {
+            CommitObject commit = repository.commits().read(id);
+            return new CommitState(
+                    repository,
+                    commit,
+                    repository.withStoredNames(commit, repository.tree(commit)),
+                    fetched.getBirth());
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns a target, or a pattern of targets, in the spelling of the records. No such node need exist.
+     *
+     * @throws io.revtree.ConfigException if it cannot match a target
+     */
+    public ConfigPath spelled(String targets) {
+        return TargetPattern.parse(subject.pattern())
+                .narrowed(targets, stateOf(branches.open(branch()).head()).tree());
+    }
+
     /** Edits the records without a look at the branch, which may be gone. */
     void commit(Consumer<Records> edits) {
         Records unused = side.commit(records -> {
@@ -276,7 +321,7 @@ public final class Ledger {
 
     /** Reads the head of the branch from the store. */
     BranchHead refresh() {
-        return branches.open(branchName).refresh();
+        return branches.open(branch()).refresh();
     }
 
     /** Moves the cursor of records to a head, or to a newer one if the records are ahead of it. */
@@ -301,13 +346,12 @@ public final class Ledger {
         return state;
     }
 
-    boolean isFor(Records records) {
-        return records.header().getPattern().equals(pattern)
-                && records.header().getBranch().equals(branchName);
+    public String branch() {
+        return subject.branch();
     }
 
-    String branch() {
-        return branchName;
+    LedgerSubject subject() {
+        return subject;
     }
 
     Repository repository() {

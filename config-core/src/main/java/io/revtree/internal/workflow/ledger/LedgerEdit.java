@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.ledger;
 
 import com.google.protobuf.ByteString;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.ledger.LedgerProtos.Applied;
@@ -68,18 +69,21 @@ public final class LedgerEdit {
         header.setCall(Math.max(header.getCall(), Math.max(lastCall, now)));
     }
 
-    /** Pauses the reconciler if too many targets have failed, or are about to be removed; returns whether it is not paused. */
-    public boolean passesBrakes(long failuresMax, boolean allowsMassRemoval) {
-        if (header.getPause() != Header.Pause.NONE) {
-            return false;
+    /** Pauses the reconciler if too many targets have failed, or are about to be removed. */
+    public void applyBrakes(CallLimits limits) {
+        if (isPaused()) {
+            return;
         }
         long targets = records.resultCount();
-        if (!allowsMassRemoval && targets >= MASS_REMOVAL_TARGETS_MIN && 2 * header.getRemovals() > targets) {
+        if (!limits.allowsMassRemoval() && targets >= MASS_REMOVAL_TARGETS_MIN && 2 * header.getRemovals() > targets) {
             header.setPause(Header.Pause.REMOVALS);
-        } else if (header.getFailures() >= failuresMax) {
+        } else if (header.getFailures() >= limits.failuresMax()) {
             header.setPause(Header.Pause.FAILURES);
         }
-        return header.getPause() == Header.Pause.NONE;
+    }
+
+    public boolean isPaused() {
+        return header.getPause() != Header.Pause.NONE;
     }
 
     /** Records the verdict of a check: its error, or null if the wave passes. */
@@ -91,6 +95,13 @@ public final class LedgerEdit {
     public void advanceRollouts() {
         if (records.hasWaves()) {
             rollouts().advance();
+        }
+    }
+
+    /** Halts the roll-outs with too many failures. A server without the lease does this before it begins further calls of their waves. */
+    public void haltRollouts() {
+        if (records.hasWaves()) {
+            rollouts().haltFailed();
         }
     }
 
@@ -109,7 +120,7 @@ public final class LedgerEdit {
             Pending pending = records.pending(path);
             if (pending != null
                     && !pending.getWaits()
-                    && !isPaused(pending)
+                    && !records.isPaused(pending)
                     && holds.of(pending) == null
                     && Handovers.awaited(records, pending) == null) {
                 begun.add(begin(path, pending, timeout));
@@ -130,13 +141,9 @@ public final class LedgerEdit {
         }
     }
 
-    private Pending.Builder withoutLostCall(Pending old) {
+    Pending.Builder withoutLostCall(Pending old) {
         return withTried(
                 old.toBuilder().clearOpen(), comparison.contentAt(old.getOpen().getCommit(), Records.path(old)));
-    }
-
-    private boolean isPaused(Pending pending) {
-        return header.getPause() != Header.Pause.NONE && !(Records.isUrgent(pending) && records.passesUrgent());
     }
 
     private Assignment begin(String path, Pending old, Duration timeout) {
@@ -198,8 +205,9 @@ public final class LedgerEdit {
         return repeats;
     }
 
-    private static boolean wipes(Assignment call) {
-        return call.isRemoved() && call.destination().isEmpty();
+    /** The device of an agent belongs to one path, so no other target can share it. */
+    private boolean wipes(Assignment call) {
+        return !records.hasAgents() && call.isRemoved() && call.destination().isEmpty();
     }
 
     /** Repeats the additions that may have overtaken a removal, and be of the device that it has wiped. */
@@ -419,6 +427,11 @@ public final class LedgerEdit {
         records.putPending(path, pending);
     }
 
+    /** Returns the steps for a reconciler that the servers run. */
+    public AgentEdit agents() {
+        return new AgentEdit(this, comparison, now);
+    }
+
     Stages stages() {
         return comparison.stages();
     }
@@ -443,7 +456,7 @@ public final class LedgerEdit {
         return head;
     }
 
-    private Pending.Builder uncertain(String path) {
+    Pending.Builder uncertain(String path) {
         Pending old = records.pending(path);
         Pending.Builder pending = old != null
                 ? old.toBuilder()

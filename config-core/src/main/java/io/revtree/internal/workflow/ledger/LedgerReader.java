@@ -6,7 +6,6 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.workflow.lease.LeaseRef;
-import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.lang.ref.SoftReference;
 import java.time.Instant;
@@ -63,6 +62,15 @@ final class LedgerReader {
         return ledger(registered(side.read()));
     }
 
+    /** Returns whether the records can be read, and are those of a reconciler for agents. */
+    boolean hasAgents() {
+        try {
+            return ledger().subject().hasAgents();
+        } catch (ConfigException e) {
+            return false;
+        }
+    }
+
     /** Answers a question from the newest records and the newest head. */
     <T> T ask(BiFunction<LedgerReport, Holder, T> question) {
         return side.read(stored -> {
@@ -88,9 +96,9 @@ final class LedgerReader {
 
     private Ledger ledger(Records records) {
         Ledger same = ledger;
-        if (same == null || !same.isFor(records)) {
-            Header.Builder header = records.header();
-            same = ledgers.ledger(name, header.getPattern(), header.getBranch());
+        LedgerSubject subject = LedgerSubject.of(records);
+        if (same == null || !same.subject().equals(subject)) {
+            same = ledgers.ledger(name, subject);
             ledger = same;
         }
         return same;

@@ -65,7 +65,8 @@ final class LedgerReport {
             long oldest,
             List<Long> due,
             List<Long> failing,
-            @Nullable Rollouts rollouts) {}
+            @Nullable Rollouts rollouts,
+            long notFetched) {}
 
     /** Takes records that are not edited any more, and either their head or the reason why there is none. */
     LedgerReport(String name, Records records, Holds holds, @Nullable CommitState head, @Nullable String problem) {
@@ -116,7 +117,19 @@ final class LedgerReport {
         return holds.isValidAt(now);
     }
 
-    RolloutConditions conditions() {
+    /** Refuses the move of a node that leaves a place with a held target, or with that of an agent. */
+    void admitMove(ConfigPath from, ConfigPath vacated) {
+        String place = spelled(vacated.toString());
+        if (records.hasAgents() && !records.targetsAt(place, "", false, 1).isEmpty()) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    from + " cannot be moved, because the agents of the reconciler " + name
+                            + " know their targets by path; add a node at the new path, point its agent there, and then remove the old node");
+        }
+        conditions().admitMove(from, place);
+    }
+
+    private RolloutConditions conditions() {
         return new RolloutConditions(name, records, holds);
     }
 
@@ -146,7 +159,8 @@ final class LedgerReport {
                 instance,
                 lastSeen,
                 problem(instance == null && !sums.due.isEmpty() ? writeProblem : null),
-                sums.rollouts);
+                sums.rollouts,
+                records.hasAgents() ? sums.notFetched : null);
     }
 
     private @Nullable String problem(@Nullable String writeProblem) {
@@ -209,7 +223,8 @@ final class LedgerReport {
                             .filter(row -> !row.getError().isEmpty())
                             .map(Pending::getSince)
                             .toList(),
-                    rollouts().status(due));
+                    rollouts().status(due),
+                    due.stream().filter(this::isNotFetched).count());
             totals = known;
         }
         return known;
@@ -349,7 +364,12 @@ final class LedgerReport {
                 error(path, row, result),
                 state == State.RETRYING ? CommitObject.instant(row.getNextTry()) : null,
                 row.getLastAttempt() == 0 ? null : CommitObject.instant(row.getLastAttempt()),
-                held);
+                held,
+                records.hasAgents() ? pending != null && isNotFetched(pending) : null);
+    }
+
+    private boolean isNotFetched(Pending row) {
+        return records.hasAgents() && state(row, true) == State.DUE && holds.of(row) == null && !records.isPaused(row);
     }
 
     /** An error can quote everything that its call was given. */

@@ -25,6 +25,7 @@ import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.ledger.LedgerProtos.Header;
@@ -111,7 +112,12 @@ public final class Ledgers implements Reconcilers, Workflow {
 
     /** Checks the description of a reconciler, and creates its records unless they exist. */
     public Ledger register(
-            String name, String pattern, String branch, Class<? extends Message> type, RolloutPolicy policy) {
+            String name,
+            String pattern,
+            String branch,
+            Class<? extends Message> type,
+            RolloutPolicy policy,
+            @Nullable AgentSettings agents) {
         repository.checkOpen();
         if (!NAME.matcher(name).matches()) {
             throw new InvalidNameException(
@@ -123,10 +129,28 @@ public final class Ledgers implements Reconcilers, Workflow {
         Tree tree = head.tree();
         targets.check(tree);
         targets.checkType(tree, type);
-        Ledger ledger = ledger(name, targets.toString(), branch);
+        if (agents != null) {
+            agents.reads().forEach(read -> tree.check(ConfigPath.parse(read)));
+        }
+        Ledger ledger =
+                ledger(name, new LedgerSubject(targets.toString(), branch, agents == null ? 0 : agentsSince(name)));
         policy.check(targets, ledger.stateOf(head));
-        ledger.register(policy);
+        ledger.register(policy, agents);
         return ledger;
+    }
+
+    private long agentsSince(String name) {
+        Records stored = Ledger.sideBranch(repository, name).read();
+        return stored != null && stored.hasAgents() ? LedgerSubject.of(stored).agentsSince() : repository.now();
+    }
+
+    /** Returns the ledger of a reconciler that the servers run; null if there is no such reconciler. */
+    public @Nullable Ledger forAgents(String name) {
+        try {
+            return reader(name).ledger().subject().hasAgents() ? toEdit(name) : null;
+        } catch (ReconcilerException e) { // its message names the other reconcilers, which an agent may not know
+            return null;
+        }
     }
 
     /**
@@ -171,10 +195,10 @@ public final class Ledgers implements Reconcilers, Workflow {
             try {
                 Records stored = reader(name).side().read();
                 if (stored != null
-                        && stored.hasWaves()
+                        && (stored.hasWaves() || stored.hasAgents())
                         && stored.header().getBranch().equals(branch.name())) {
                     LedgerReport report = reader(name).ask((newest, holder) -> newest);
-                    vacated.forEach(place -> report.conditions().admitMove(from, report.spelled(place.toString())));
+                    vacated.forEach(place -> report.admitMove(from, place));
                 }
             } catch (CorruptObjectException e) {
                 LOG.debug("The damaged records of the reconciler {} hold no target", name, e);
@@ -413,7 +437,8 @@ public final class Ledgers implements Reconcilers, Workflow {
     @Override
     public void forget(String name) {
         LedgerReader reader = reader(name);
-        LeaseRef.Sighting seen = reader.lease().read();
+        // The servers stop by themselves. Their lease stays, or its renewals would seem to have gone back.
+        LeaseRef.Sighting seen = reader.hasAgents() ? null : reader.lease().read();
         String instance = seen == null ? null : reader.lease().provenHolder(seen);
         if (instance != null) {
             throw new ReconcilerException(
@@ -428,7 +453,7 @@ public final class Ledgers implements Reconcilers, Workflow {
         readers.remove(name);
     }
 
-    private List<String> names() {
+    public List<String> names() {
         repository.checkOpen();
         return repository.store().listRefs(HEADS).keySet().stream()
                 .map(ref -> ref.substring(HEADS.length()))
@@ -448,8 +473,8 @@ public final class Ledgers implements Reconcilers, Workflow {
         return readers.computeIfAbsent(name, same -> new LedgerReader(repository, name, this));
     }
 
-    Ledger ledger(String name, String pattern, String branch) {
-        return new Ledger(repository, branches, views, merges, name, pattern, branch);
+    Ledger ledger(String name, LedgerSubject subject) {
+        return new Ledger(repository, branches, views, merges, name, subject);
     }
 
     /** Returns a ledger in which a copy of the tree has been noted, so that no later note undoes an edit. */

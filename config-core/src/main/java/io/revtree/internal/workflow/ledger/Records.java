@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
@@ -90,12 +91,27 @@ final class Records {
         return !header.getPattern().isEmpty();
     }
 
+    boolean hasAgents() {
+        return header.hasAgents();
+    }
+
+    /** Returns the features that a program must know to act on these records, sorted. */
+    List<String> features() {
+        return Stream.of(hasAgents() ? SchemaBody.AGENTS : null, hasWaves() ? SchemaBody.ROLLOUTS : null)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     /** Returns whether the pause, if there is one, lets urgent targets pass. Only that of a brake does. */
     boolean passesUrgent() {
         return switch (header.getPause()) {
             case NONE, FAILURES, REMOVALS -> true;
             case OPERATOR, COPY, UNRECOGNIZED -> false;
         };
+    }
+
+    boolean isPaused(Pending row) {
+        return header.getPause() != Header.Pause.NONE && !(isUrgent(row) && passesUrgent());
     }
 
     /** Lets a move of the cursor count as an edit. */
@@ -381,6 +397,8 @@ final class Records {
         header.setFailures(header.getFailures() + difference(old, row, Pending::getCountsAsFailure));
         header.setRemovals(header.getRemovals() + difference(old, row, Pending::getCountsAsRemoval));
         header.setUrgent(header.getUrgent() + difference(old, row, Records::isUrgent));
+        header.setFetched(header.getFetched()
+                + difference(old, row, each -> each.getOpen().hasFetched()));
         pending.putUnchecked(key, row);
         roster.follow(path, old, row);
         if (hasWaves()) {

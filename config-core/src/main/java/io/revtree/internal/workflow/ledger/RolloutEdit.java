@@ -8,6 +8,7 @@ import io.revtree.ledger.LedgerProtos.Member;
 import io.revtree.ledger.LedgerProtos.OpenRollout;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Policy;
+import io.revtree.ledger.LedgerProtos.Stage;
 import io.revtree.ledger.LedgerProtos.WaveCount;
 import java.util.Comparator;
 import java.util.List;
@@ -72,7 +73,23 @@ final class RolloutEdit {
             roster.end(rollout);
             return;
         }
-        boolean isLate = countTime(rollout);
+        if (!haltsForFailures(rollout, countTime(rollout)) && wave.getAwaited() == 0) {
+            rollout.setSoakSince(rollout.getSoakSince() == 0 ? now : rollout.getSoakSince());
+            if (!policy.getHasCheck() && holds.hasSoaked(rollout) && pass(rollout)) {
+                advance(rollout);
+            }
+        }
+    }
+
+    /** Takes the one step that needs no clock. */
+    void haltFailed() {
+        roster.rollouts().stream()
+                .filter(rollout -> !Holds.isHalted(rollout))
+                .forEach(rollout -> haltsForFailures(rollout, false));
+    }
+
+    private boolean haltsForFailures(OpenRollout.Builder rollout, boolean isLate) {
+        WaveCount.Builder wave = present(rollout);
         long failed = rollout.getWavesList().stream()
                 .skip(rollout.getAccepted())
                 .mapToLong(WaveCount::getFailed)
@@ -82,14 +99,10 @@ final class RolloutEdit {
                     rollout,
                     RolloutReport.targets(failed) + " failed"
                             + (isLate ? " or took more than " + RolloutReport.time(policy.getWaveTimeout()) : ""));
-        } else if (wave.getFailed() == wave.getSize()) {
+        } else if (wave.getFailed() > 0 && wave.getFailed() == wave.getSize()) {
             halt(rollout, "no target of the wave was applied");
-        } else if (wave.getAwaited() == 0) {
-            rollout.setSoakSince(rollout.getSoakSince() == 0 ? now : rollout.getSoakSince());
-            if (!policy.getHasCheck() && holds.hasSoaked(rollout) && pass(rollout)) {
-                advance(rollout);
-            }
         }
+        return Holds.isHalted(rollout);
     }
 
     /** Lets the newest halt stand for an older one that has no other targets. Each failed correction would add a halt otherwise. */
@@ -118,7 +131,17 @@ final class RolloutEdit {
         if (isLate) {
             stages.pending(rollout, inPresentWave(rollout)).forEach(row -> {
                 roster.setFailed(rollout, Records.path(row), true);
-                records.putStage(row, row.getStage().toBuilder().clearAwaited());
+                Stage.Builder stage = row.getStage().toBuilder().clearAwaited();
+                if (records.hasAgents() && !stage.getCalled()) {
+                    // With an error, an absent agent goes last in later roll-outs, as a dead device does.
+                    String error =
+                            "no agent has fetched the call within " + RolloutReport.time(policy.getWaveTimeout());
+                    records.putPending(
+                            Records.path(row),
+                            row.toBuilder().setStage(stage.setUnfetched(true)).setError(error));
+                } else {
+                    records.putStage(row, stage);
+                }
             });
         }
         if (!runs || isLate) {

@@ -224,6 +224,7 @@ final class Stages {
                 .clearState()
                 .clearChanged()
                 .clearAwaited()
+                .clearUnfetched()
                 .clearCalled();
     }
 
@@ -277,6 +278,21 @@ final class Stages {
                     .setExemptState(isExemptionUsed(old) ? ByteString.EMPTY : old.getExemptState());
             if (!old.getAwaited()) {
                 roster.rollouts().forEach(rollout -> roster.setFailed(rollout, path, false));
+            }
+        }
+    }
+
+    /** Counts a target as failed in the last roll-out that has called it. It joins the present wave, since only that one can halt. */
+    void failedAfterAll(String path) {
+        for (OpenRollout.Builder rollout : roster.rollouts()) {
+            Member member = roster.member(rollout.getNumber(), path);
+            Pending row = Objects.requireNonNull(records.pending(path));
+            if (member != null && !isUncalled(rollout, row)) {
+                if (row.getStage().getRollout() != rollout.getNumber()) {
+                    roster.put(rollout, path, member.toBuilder().setWave(rollout.getWave()));
+                }
+                roster.setFailed(rollout, path, true);
+                return;
             }
         }
     }

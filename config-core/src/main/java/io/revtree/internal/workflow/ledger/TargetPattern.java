@@ -12,7 +12,9 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.tree.walk.NodeWalk;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** The pattern of a reconciler's targets. Children of a container without keys are never targets: a position identifies no device. */
 record TargetPattern(PathPattern pattern) {
@@ -63,6 +65,28 @@ record TargetPattern(PathPattern pattern) {
                                 + "; give that class, and open the root with a generated message");
             }
         }
+    }
+
+    /** Returns the targets that both this and another pattern match, with the keys before its first wildcard spelled as a tree does. */
+    ConfigPath narrowed(String other, Tree tree) {
+        List<String> own = pattern.segments();
+        List<String> given = parse(other).pattern.segments();
+        ConfigPath both = ConfigPath.ROOT;
+        for (int i = 0; i < own.size() && given.size() == own.size(); i++) {
+            both = both.with(given.get(i).equals(PathPattern.ONE) ? own.get(i) : given.get(i));
+            both = both.segments().contains(PathPattern.ONE) ? both : tree.spelled(both);
+        }
+        if (given.size() != own.size() || !matches(both)) {
+            throw new InvalidPathException(other, "is not a target; give a path or a pattern within " + this);
+        }
+        return both;
+    }
+
+    private boolean matches(ConfigPath path) {
+        List<String> own = pattern.segments();
+        return IntStream.range(0, own.size())
+                .allMatch(i -> own.get(i).equals(PathPattern.ONE)
+                        || own.get(i).equals(path.segments().get(i)));
     }
 
     /** Passes on the targets that may differ between two trees of one context. The cost follows the difference. */

@@ -47,7 +47,9 @@ public final class Holds {
         }
         OpenRollout rollout = rollout(stage.getRollout());
         // A device that was down may come back and end the halt that it has caused.
-        if (rollout != null && isHalted(rollout) && !(stage.getCalled() && allowsRetries(rollout))) {
+        if (rollout != null
+                && isHalted(rollout)
+                && !((stage.getCalled() || stage.getUnfetched()) && allowsRetries(rollout))) {
             return Hold.HALT;
         } else if (rollout != null && stage.getWave() > rollout.getWave()) {
             return Hold.WAVE;

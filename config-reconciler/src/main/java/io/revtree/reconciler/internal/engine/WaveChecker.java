@@ -1,8 +1,9 @@
-package io.revtree.reconciler;
+package io.revtree.reconciler.internal.engine;
 
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.ledger.Agenda;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.reconciler.WaveCheck;
 import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
-package io.revtree.reconciler;
+package io.revtree.reconciler.internal.engine;
 
 import io.revtree.internal.util.thread.SystemCalls;
 
 /** A token bucket for calls. It saves up a tenth of a second, so that one transaction can begin several. Not thread-safe. */
-final class RateLimit {
+public final class RateLimit {
 
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double SAVED_SECONDS = 0.1;
@@ -14,12 +14,12 @@ final class RateLimit {
     private long filledNanos = SystemCalls.nanoTime();
 
     /** @param perSecond infinite for no limit */
-    RateLimit(double perSecond) {
+    public RateLimit(double perSecond) {
         this.perSecond = perSecond;
     }
 
     /** Returns the number of calls that may begin now. */
-    int available() {
+    public int available() {
         if (Double.isInfinite(perSecond)) {
             return Integer.MAX_VALUE;
         }
@@ -30,11 +30,11 @@ final class RateLimit {
         return (int) permits;
     }
 
-    void take(int calls) {
+    public void take(int calls) {
         permits -= calls;
     }
 
-    long nanosToNext() {
+    public long nanosToNext() {
         return available() > 0 ? 0 : (long) Math.ceil((1 - permits) / perSecond * NANOS_PER_SECOND);
     }
 }

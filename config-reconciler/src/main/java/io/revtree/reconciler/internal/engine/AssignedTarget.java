@@ -1,4 +1,4 @@
-package io.revtree.reconciler;
+package io.revtree.reconciler.internal.engine;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -6,12 +6,13 @@ import io.revtree.CommitId;
 import io.revtree.ConfigView;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Read;
+import io.revtree.reconciler.Target;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The target that one call gets for its assignment. Thread-safe. */
-final class AssignedTarget<M extends Message> implements Target<M> {
+public final class AssignedTarget<M extends Message> implements Target<M> {
 
     private final Assignment assignment;
     private final Class<M> type;
@@ -28,7 +29,7 @@ final class AssignedTarget<M extends Message> implements Target<M> {
      * @param revealed gets each plain secret; null to leave them sealed
      * @throws io.revtree.SecretException if a secret cannot be revealed
      */
-    AssignedTarget(Assignment assignment, Class<M> type, @Nullable Consumer<ByteString> revealed) {
+    public AssignedTarget(Assignment assignment, Class<M> type, @Nullable Consumer<ByteString> revealed) {
         this.assignment = assignment;
         this.type = type;
         this.revealed = revealed;
@@ -53,7 +54,7 @@ final class AssignedTarget<M extends Message> implements Target<M> {
     }
 
     /** Ends the call. It throws if a read could not be recorded, because a change of that node would go unnoticed. */
-    void end() {
+    public void end() {
         hasEnded = true;
         RuntimeException fault = unrecorded;
         if (fault != null) {

@@ -1,4 +1,4 @@
-package io.revtree.reconciler;
+package io.revtree.reconciler.internal.engine;
 
 import io.revtree.CollectOptions;
 import io.revtree.ConfigRoot;
@@ -10,19 +10,16 @@ import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.reconciler.Call.Outcome;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.WaveCheck;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -37,14 +34,14 @@ import org.slf4j.LoggerFactory;
  *   <li>The records are compared with the head of the branch, which makes targets due.
  *   <li>If the store has gone back in time, all targets become uncertain, and the reconciler pauses.
  *   <li>The outcomes of all calls that have ended are recorded.
- *   <li>The holder of the lease applies the brakes, and advances the roll-outs by the outcomes, the time and the verdict of a check.
- *   <li>It records the beginning of as many calls as there are free slots, for targets that no roll-out holds. Targets
+ *   <li>The brakes apply. The holder of the lease advances the roll-outs by the outcomes, the time and the verdict of a check.
+ *   <li>The {@link Dispatcher} records the beginning of as many calls as there are free slots, for targets that no roll-out holds. Targets
  *       that are due because a commit was rolled back go first, and pass the brakes.
  * </ol>
  *
- * These calls start only after the commit. A round that fails is repeated with the same outcomes. Thread-safe.
+ * These calls start only after the commit. Thread-safe.
  */
-final class Engine {
+public final class Engine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
 
@@ -62,11 +59,9 @@ final class Engine {
 
     private final ConfigRoot root;
     private final Ledger ledger;
-    private final ReconcilerSettings<?> settings;
     private final LeaseKeeper lease;
-    private final OpenCalls calls;
+    private final Dispatcher dispatcher;
     private final Thread thread;
-    private final Queue<Outcome> arrived = new ConcurrentLinkedQueue<>();
 
     /** The number of times that the lease was seen to go back. */
     private final AtomicLong setbacks = new AtomicLong();
@@ -79,37 +74,37 @@ final class Engine {
     private volatile boolean isStopping;
 
     // Used by the thread alone:
-    private final List<Outcome> unrecorded = new ArrayList<>();
-    private final RateLimit rate;
     private final WaveChecker checker;
-    private final @Nullable DriftSweep sweep;
-    private @Nullable DueQueue queue;
+
+    /** The state of the records that the dispatcher has taken over. */
+    private @Nullable Agenda known;
+
     private @Nullable Registration hints;
     private @Nullable String pause;
     private @Nullable String halt;
-    private long turn;
+
+    /** The tenure that the records have; 0 for none. */
+    private long claimed;
+
     private long recordedSetbacks;
     private long lastCall;
     private long failingSinceNanos;
     private long cursorSavedNanos = SystemCalls.nanoTime();
 
-    Engine(ConfigRoot root, Ledger ledger, ReconcilerSettings<?> settings) {
+    /** @param instance the name of this process in the status; empty for its host and id */
+    public Engine(ConfigRoot root, Ledger ledger, Dispatcher dispatcher, String instance, @Nullable WaveCheck check) {
         this.root = root;
         this.ledger = ledger;
-        this.settings = settings;
-        this.calls = new OpenCalls(ledger.name(), settings.concurrency());
-        this.lease = new LeaseKeeper(ledger.lease(), settings.instance(), ledger::register, () -> {
-            calls.watchAgain();
+        this.dispatcher = dispatcher;
+        this.lease = new LeaseKeeper(ledger.lease(), instance, ledger::register, () -> {
+            dispatcher.leaseChanged();
             wake();
         });
         this.thread = SystemCalls.daemon(this::run, "revtree-reconciler-" + ledger.name());
-        this.checker = new WaveChecker(ledger.name(), settings.check(), this::wake);
-        this.rate = new RateLimit(settings.brakes().callsPerSecond());
-        ReconcilerSettings.Observing<?> observing = settings.observing();
-        this.sweep = observing == null ? null : new DriftSweep(observing.interval());
+        this.checker = new WaveChecker(ledger.name(), check, this::wake);
     }
 
-    void start() {
+    public void start() {
         onClose = ledger.onClose(() -> stop(Duration.ZERO));
         deadlines = root.keepDeadlines();
         lease.onSetback(evidence -> {
@@ -117,30 +112,32 @@ final class Engine {
             setbacks.incrementAndGet();
             wake();
         });
-        calls.start();
         thread.start();
         lease.start();
     }
 
-    boolean isActive() {
-        return lease.tenure() != 0;
+    public LeaseKeeper lease() {
+        return lease;
     }
 
-    @Nullable
-    String problem() {
+    public boolean isStopping() {
+        return isStopping;
+    }
+
+    public @Nullable String problem() {
         String ofLease = lease.problem();
         return ofLease != null ? ofLease : problem;
     }
 
     /** Stops in order. The thread lives on while a call ignores its interrupt, to record that call's end. */
-    void stop(Duration grace) {
+    public void stop(Duration grace) {
         isStopping = true;
         wake();
         SystemCalls.await(thread, TimeUnit.NANOSECONDS.convert(grace));
-        calls.abandonAll();
+        dispatcher.interruptCalls();
         SystemCalls.await(thread, AFTER_INTERRUPT_NANOS);
         lease.stop();
-        calls.watchAgain();
+        dispatcher.leaseChanged();
         Thread collecting = collector;
         if (collecting != null) {
             collecting.interrupt();
@@ -151,7 +148,8 @@ final class Engine {
         onClose.close();
     }
 
-    private void wake() {
+    /** Asks for a round. */
+    public void wake() {
         isSignalled = true;
         SystemCalls.unpark(thread);
     }
@@ -164,13 +162,15 @@ final class Engine {
             try {
                 round();
                 afterFault = AFTER_FAULT_NANOS_MIN;
-                if (isLast && calls.isEmpty()) {
+                if (isLast && dispatcher.isIdle()) {
                     break;
                 }
-                await(LINGER_NANOS, calls::haveAllEnded);
-                await(nanosToNextRound(), () -> isSignalled);
+                await(LINGER_NANOS, () -> !dispatcher.expectsOutcomes());
+                await(
+                        Math.min(nanosToPoll(), isStopping ? Long.MAX_VALUE : dispatcher.nanosToNext()),
+                        () -> isSignalled);
             } catch (Throwable e) { // the lease is renewed whatever happens here, so this thread must not end
-                if (isLast && calls.isEmpty()) {
+                if (isLast && dispatcher.isIdle()) {
                     break;
                 }
                 failed(e);
@@ -181,8 +181,7 @@ final class Engine {
         if (hints != null) {
             hints.close();
         }
-        calls.abandonAll();
-        calls.close();
+        dispatcher.close();
         checker.abandon();
     }
 
@@ -195,83 +194,66 @@ final class Engine {
     }
 
     private void round() {
-        for (Outcome outcome = arrived.poll(); outcome != null; outcome = arrived.poll()) {
-            unrecorded.add(outcome);
-            if (outcome.isEnd()) {
-                outcome.call().collected();
-            }
-        }
         long tenure = lease.tenure();
-        if (queue != null && queue.tenure() != tenure) {
-            queue = null;
+        if (claimed != 0 && claimed != tenure) {
+            claimed = 0;
+            known = dispatcher.needsLease() ? null : known;
             checker.abandon();
         }
-        boolean hasNews = checker.hasVerdict() || !unrecorded.isEmpty() || setbacks.get() != recordedSetbacks;
-        if (tenure == 0 && !hasNews && problem == null) {
+        Dispatcher.Batch batch = dispatcher.next(tenure);
+        boolean isQuiet =
+                !checker.hasVerdict() && batch.isEmpty() && setbacks.get() == recordedSetbacks && problem == null;
+        if (isQuiet && tenure == 0 && dispatcher.needsLease()) {
             return;
         }
         listen();
-
-        Round round = select(tenure);
         boolean savesCursor = isStopping || SystemCalls.nanoTime() - cursorSavedNanos >= CURSOR_NANOS;
-        Agenda known = queue == null || problem != null ? null : queue.agenda();
-        if (known != null && !hasNews && round.isEmpty() && ledger.isSettled(known, savesCursor)) {
+        if (isQuiet && known != null && claimed == tenure && ledger.isSettled(known, savesCursor)) {
             return;
         }
-
+        Round round = new Round(tenure, batch);
         Agenda agenda;
         try {
             agenda = ledger.edit(savesCursor, round::edit);
-        } catch (ReconcilerException e) {
-            forgetOutcomes(); // the records are gone, or are of no use to this instance any more
-            if (FaultKind.of(e) == FaultKind.NOT_FOUND && tenure != 0 && !isStopping) {
+        } catch (RuntimeException | Error e) {
+            batch.failed(e);
+            if (e instanceof ReconcilerException
+                    && FaultKind.of(e) == FaultKind.NOT_FOUND
+                    && tenure != 0
+                    && !isStopping) {
                 ledger.register();
             }
             throw e;
         }
         cursorSavedNanos = savesCursor ? SystemCalls.nanoTime() : cursorSavedNanos;
-        forgetOutcomes();
-        round.noteSetbacks();
-        round.start();
+        round.committed();
         follow(agenda, tenure, round.recordedLease);
         succeeded();
     }
 
-    /** Gives the free slots to the urgent targets, and the rest to as many others as the rate allows. */
-    private Round select(long tenure) {
-        if (queue == null || isStopping) {
-            return new Round(tenure, Selection.NONE, Selection.NONE);
-        }
-        OpenCalls.Slots slots = calls.slots();
-        Selection urgent = Selection.of(queue.urgent(), slots, false, calls::has, turn);
-        boolean observes = sweep != null && sweep.nanosToNext() <= 0;
-        Round round = new Round(
-                tenure,
-                urgent,
-                Selection.of(queue.ordinary(), urgent.leaves(slots, rate.available()), observes, calls::has, turn));
-        turn += round.isEmpty() ? 0 : 1;
-        return round;
-    }
-
-    private void forgetOutcomes() {
-        unrecorded.stream().filter(Outcome::isEnd).map(Outcome::call).forEach(calls::forget);
-        unrecorded.clear();
-    }
-
     private void follow(Agenda agenda, long tenure, long recordedLease) {
-        if (tenure == 0) {
-            return;
-        }
-        if (recordedLease != tenure) {
+
+        known = null;
+        if (tenure != 0 && recordedLease != tenure) {
             lease.outbid(recordedLease);
-            calls.watchAgain();
+            dispatcher.leaseChanged();
             return;
         }
-        if (queue == null) {
-            LOG.info("Reconciler {}: this instance holds the lease", ledger.name());
-            queue = new DueQueue(tenure, ledger.clock(), settings.backoff().max());
+        if (tenure != 0 || !dispatcher.needsLease()) {
+            dispatcher.follow(agenda, tenure);
+            known = agenda;
         }
-        queue.update(agenda);
+        if (tenure != 0) {
+            logChanges(agenda, tenure);
+            claimed = tenure;
+            checker.follow(agenda);
+        }
+    }
+
+    private void logChanges(Agenda agenda, long tenure) {
+        if (tenure != claimed) {
+            LOG.info("Reconciler {}: this instance holds the lease", ledger.name());
+        }
         String why = agenda.whyPaused(ledger.name());
         if (why != null && pause == null) {
             LOG.warn("Reconciler {} is {}", ledger.name(), why);
@@ -282,7 +264,6 @@ final class Engine {
             LOG.warn("Reconciler {}: {}", ledger.name(), halted);
         }
         halt = halted;
-        checker.follow(agenda);
     }
 
     /** Registers for the store's hints. If that fails, the polls notice changes, and the next round registers again. */
@@ -294,29 +275,8 @@ final class Engine {
         }
     }
 
-    /** Returns the time until a call can begin, or else until the next poll. Everything else wakes the thread. */
-    private long nanosToNextRound() {
-        long poll = nanosToPoll();
-        OpenCalls.Slots slots = calls.slots();
-        if (queue == null || isStopping || slots.free() <= 0) {
-            return poll;
-        }
-        DueQueue.Lane urgent = queue.urgent();
-        DueQueue.Lane ordinary = queue.ordinary();
-        long next = urgent == null ? poll : Math.min(poll, urgent.nanosToCall(slots, calls::has));
-        if (ordinary == null) {
-            return next;
-        }
-        long work = ordinary.nanosToCall(slots, calls::has);
-        if (sweep != null && slots.slow() > 0) {
-            work = Math.min(work, sweep.nanosToNext());
-        }
-        return Math.min(next, Math.max(work, rate.nanosToNext()));
-    }
-
     /** Returns the interval of polls, or the time until a roll-out can take a step if that is shorter. */
     private long nanosToPoll() {
-        Agenda known = queue == null ? null : queue.agenda();
         Instant now = ledger.clock().instant();
         Instant poll = now.plus(ledger.pollInterval());
         return Duration.between(now, known != null && known.nextEvent().isBefore(poll) ? known.nextEvent() : poll)
@@ -362,33 +322,19 @@ final class Engine {
         }
     }
 
-    /** One transaction: the calls that it is to begin, and those that its last run has begun. */
+    /** One transaction, and the findings of its last run. */
     private final class Round {
-
         private final long tenure;
-        private final Selection urgent;
-        private final Selection selected;
-
+        private final Dispatcher.Batch batch;
         private long recordedLease;
         private long seenSetbacks;
         private long callBefore;
         private long callAfter;
-        private boolean begins;
-        private List<Assignment> urgentRetries = List.of();
-        private List<Assignment> urgentFresh = List.of();
-        private List<Assignment> retries = List.of();
-        private List<Assignment> fresh = List.of();
-        private List<Assignment> observations = List.of();
         private boolean collects;
 
-        Round(long tenure, Selection urgent, Selection selected) {
+        Round(long tenure, Dispatcher.Batch batch) {
             this.tenure = tenure;
-            this.urgent = urgent;
-            this.selected = selected;
-        }
-
-        boolean isEmpty() {
-            return urgent.isEmpty() && selected.isEmpty();
+            this.batch = batch;
         }
 
         void edit(LedgerEdit edit) {
@@ -397,29 +343,26 @@ final class Engine {
             if (seenSetbacks != recordedSetbacks || callBefore < lastCall) {
                 edit.distrust(lastCall);
             }
-            unrecorded.forEach(outcome -> outcome.edit().accept(edit));
+            batch.recordOutcomes(edit);
             recordedLease = edit.claim(tenure);
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
-            ReconcilerSettings.Brakes brakes = settings.brakes();
-            begins = holds && edit.passesBrakes(brakes.failuresMax(), brakes.allowsMassRemoval());
+            CallLimits limits = dispatcher.limits(edit);
+            if (holds || !dispatcher.needsLease()) {
+                edit.applyBrakes(limits);
+            }
             if (holds) {
                 checker.recordVerdict(edit);
                 edit.advanceRollouts();
+            } else if (!dispatcher.needsLease()) {
+                edit.haltRollouts();
             }
-            urgentRetries = holds ? edit.begin(urgent.retries(), settings.timeout()) : List.of();
-            urgentFresh = holds ? edit.begin(urgent.fresh(), settings.timeout()) : List.of();
-            retries = begins ? edit.begin(selected.retries(), settings.timeout()) : List.of();
-            fresh = begins ? edit.begin(selected.fresh(), settings.timeout()) : List.of();
-            observations = begins && sweep != null && selected.observations() > 0
-                    ? edit.observations(sweep.position(), selected.observations(), calls::has)
-                    : List.of();
-            collects =
-                    holds && settings.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
+            batch.beginCalls(edit, holds);
+            collects = holds && limits.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
             callAfter = edit.lastCall();
         }
 
-        /** Keeps the numbers of the committed transaction, below which the store must not fall. */
-        void noteSetbacks() {
+        /** Keeps the numbers below which the store must not fall, and starts what the transaction has begun. */
+        void committed() {
             if (callBefore < lastCall) {
                 lease.forgetRenewals();
                 ledger.wentBack(
@@ -427,35 +370,11 @@ final class Engine {
             }
             lastCall = callAfter;
             recordedSetbacks = seenSetbacks;
-        }
-
-        /** Starts what the committed transaction has begun. */
-        void start() {
-            start(urgentRetries, false);
-            start(urgentFresh, true);
-            start(retries, false);
-            start(fresh, true);
-            start(observations, false);
-            rate.take(retries.size() + fresh.size() + observations.size());
-            if (begins && sweep != null) {
-                sweep.passed(observations, selected.observations());
-            }
+            batch.committed();
             if (collects) {
                 Thread collecting = SystemCalls.daemon(Engine.this::collectGarbage, "revtree-collector");
                 collector = collecting;
                 collecting.start();
-            }
-        }
-
-        private void start(List<Assignment> assignments, boolean isFresh) {
-            for (Assignment assignment : assignments) {
-                calls.begin(new Call(ledger.name(), settings, assignment, isFresh, lease, tenure, outcome -> {
-                    arrived.add(outcome);
-                    wake();
-                }));
-            }
-            if (!assignments.isEmpty()) {
-                calls.watchAgain();
             }
         }
     }

@@ -1,4 +1,4 @@
-package io.revtree.reconciler;
+package io.revtree.reconciler.internal.engine;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,26 +8,26 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A set of paths, sorted by a number that each one has. Not thread-safe. */
-final class Ranking {
+public final class Ranking {
 
-    record Ranked(long rank, String path) {}
+    public record Ranked(long rank, String path) {}
 
     private final NavigableSet<Ranked> sorted =
             new TreeSet<>(Comparator.comparingLong(Ranked::rank).thenComparing(Ranked::path));
     private final Map<String, Ranked> byPath = new HashMap<>();
 
     /** Adds a path that the set does not have. */
-    void add(String path, long rank) {
+    public void add(String path, long rank) {
         Ranked next = new Ranked(rank, path);
         sorted.add(next);
         byPath.put(path, next);
     }
 
-    boolean contains(String path) {
+    public boolean contains(String path) {
         return byPath.containsKey(path);
     }
 
-    void remove(String path) {
+    public void remove(String path) {
         Ranked old = byPath.remove(path);
         if (old != null) {
             sorted.remove(old);
@@ -35,17 +35,17 @@ final class Ranking {
     }
 
     /** Returns the lowest rank; {@link Long#MAX_VALUE} for an empty set. */
-    long lowest() {
+    public long lowest() {
         return sorted.isEmpty() ? Long.MAX_VALUE : sorted.first().rank;
     }
 
-    String removeLowest() {
+    public String removeLowest() {
         String path = sorted.first().path;
         remove(path);
         return path;
     }
 
-    Stream<Ranked> ascending() {
+    public Stream<Ranked> ascending() {
         return sorted.stream();
     }
 }

@@ -1,4 +1,4 @@
-package io.revtree.reconciler;
+package io.revtree.reconciler.internal.engine;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigView;

@@ -1,4 +1,4 @@
-package io.revtree.reconciler;
+package io.revtree.reconciler.internal.engine;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Makes the texts of one call fit for the records and the log: bounded, and without the secrets that it was given. Thread-safe. */
-final class ErrorText {
+public final class ErrorText {
 
     static final int CHARS_MAX = 2_000;
 
@@ -27,12 +27,12 @@ final class ErrorText {
 
     private final Set<ByteString> secrets = ConcurrentHashMap.newKeySet();
 
-    void hide(ByteString secret) {
+    public void hide(ByteString secret) {
         secrets.add(secret);
     }
 
     /** Returns the messages of an exception and of its causes. */
-    String of(Throwable fault) {
+    public String of(Throwable fault) {
         StringBuilder text = new StringBuilder();
         Throwable each = fault;
         for (int i = 0; each != null && i < CAUSES_MAX; i++, each = each.getCause()) {
@@ -46,7 +46,7 @@ final class ErrorText {
     }
 
     /** Returns a text that is not empty. Secrets go before the text is cut, so that no half of one stays. */
-    String of(String raw) {
+    public String of(String raw) {
         BitSet hidden = new BitSet();
         secrets.stream().flatMap(ErrorText::spellings).distinct().forEach(secret -> {
             for (int at = raw.indexOf(secret); at >= 0; at = raw.indexOf(secret, at + 1)) {

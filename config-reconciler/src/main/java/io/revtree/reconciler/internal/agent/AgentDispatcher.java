@@ -1,0 +1,274 @@
+package io.revtree.reconciler.internal.agent;
+
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.CallEnding;
+import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.ledger.Agenda;
+import io.revtree.internal.workflow.ledger.AgentEdit;
+import io.revtree.internal.workflow.ledger.Assignment;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.reconciler.internal.engine.Dispatcher;
+import io.revtree.reconciler.internal.engine.Engine;
+import io.revtree.reconciler.internal.engine.ProgramExit;
+import io.revtree.status.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One reconciler at one server, whose calls agents fetch and report. Every server begins the calls of the agents that wait there, and takes
+ * the report of any call; the lease only decides which one advances the roll-outs. No thread waits for an agent. Thread-safe.
+ */
+public final class AgentDispatcher implements Dispatcher {
+
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    /** An edit for the next transaction, and its result after the commit. */
+    private record Outcome(Predicate<AgentEdit> edit, CompletableFuture<Boolean> result) {}
+
+    private final Ledger ledger;
+    private final WaitingRoom room = new WaitingRoom();
+    private final AgentSchedule schedule;
+    private final Engine engine;
+    private final Queue<Outcome> arrived = new LinkedBlockingQueue<>();
+    private volatile AgentSettings settings;
+    private volatile boolean isClosed;
+
+    AgentDispatcher(ConfigRoot root, Ledger ledger, AgentSettings settings) {
+        this.ledger = ledger;
+        this.settings = settings;
+        this.schedule = new AgentSchedule(room, ledger.clock(), settings.limits());
+        this.engine = new Engine(root, ledger, this, "", null);
+    }
+
+    void start() {
+        engine.start();
+    }
+
+    void stop() {
+        engine.stop(GRACE);
+        close();
+    }
+
+    /** Returns whether an admin has forgotten the reconciler. The store is asked only after a failed round. */
+    boolean isForgotten() {
+        return engine.problem() != null && ledger.readAgentSettings() == null;
+    }
+
+    public String branch() {
+        return ledger.branch();
+    }
+
+    public boolean hasReads() {
+        return settings.hasReads();
+    }
+
+    /** Returns a target or a pattern in the spelling of the records, or throws if it cannot match a target. */
+    public ConfigPath spelled(String targets) {
+        return ledger.spelled(targets);
+    }
+
+    /**
+     * Lets an agent wait for a call. The caller has checked its right to a single target.
+     *
+     * @param hasLostState whether the agent of a single target needs a call even if that is applied
+     * @return an action that ends the wait
+     */
+    public Runnable await(WaitingAgent agent, boolean hasLostState) {
+        if (hasLostState) {
+            var unused = submit(
+                    edit -> { // after a failure, the agent's next wait says it again
+                        edit.lost(agent.targets.toString());
+                        return true;
+                    });
+        }
+        if (room.enter(agent)) {
+            engine.wake();
+        }
+        if (isClosed) {
+            room.leave(agent);
+        }
+        return () -> room.leave(agent);
+    }
+
+    /**
+     * Records the report of an agent. It reads the store in the caller's thread.
+     *
+     * @param exit null if the agent has fallen back
+     * @return whether the report counts, once that is stored
+     */
+    public CompletableFuture<Boolean> report(
+            String path, long number, @Nullable ProgramExit exit, JsonCodec codec, AgentRights rights) {
+        AgentCall call = readCall(path, number);
+        if (exit == null || exit.code() == 0) {
+            return submit(end(path, number, call, exit == null ? CallEnding.FELL_BACK : CallEnding.APPLIED, "", true));
+        }
+        CallEnding ending = exit.isPermanentFailure() ? CallEnding.REFUSED : CallEnding.FAILED;
+        return submit(end(path, number, call, ending, call == null ? "" : call.error(exit, codec, rights), true));
+    }
+
+    /** Fails a call that its agent has not got. If that is not stored, the call times out. */
+    public void undelivered(AgentCall call, Throwable fault) {
+        var unused =
+                submit(edit -> end(call.path(), call.number(), call, CallEnding.UNREPORTED, call.error(fault), false)
+                        .test(edit));
+    }
+
+    private Outcome timeOut(String path, Agenda.Entry call) {
+        String error =
+                "the agent has fetched the call, and has not reported within " + Deadline.text(call.openTimeout());
+        return new Outcome(
+                end(path, call.openNumber(), readCall(path, call.openNumber()), CallEnding.UNREPORTED, error, true),
+                new CompletableFuture<>());
+    }
+
+    private @Nullable AgentCall readCall(String path, long number) {
+        Assignment fetched = ledger.readFetched(path, number);
+        return fetched == null ? null : new AgentCall(fetched, settings, false);
+    }
+
+    private static Predicate<AgentEdit> end(
+            String path, long number, @Nullable AgentCall call, CallEnding ending, String error, boolean isOfDevice) {
+        Assignment given = call == null ? null : call.withReads(ending == CallEnding.APPLIED);
+        return edit -> edit.end(path, number, given, ending, error, isOfDevice);
+    }
+
+    private CompletableFuture<Boolean> submit(Predicate<AgentEdit> edit) {
+        Outcome outcome = new Outcome(edit, new CompletableFuture<>());
+        arrived.add(outcome);
+        engine.wake();
+        if (isClosed) {
+            close();
+        }
+        return outcome.result;
+    }
+
+    private List<Outcome> takeArrived() {
+        return Stream.generate(arrived::poll)
+                .limit(arrived.size())
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Override
+    public CallLimits limits(LedgerEdit edit) {
+        return edit.agents().settings().limits();
+    }
+
+    @Override
+    public boolean needsLease() {
+        return false;
+    }
+
+    @Override
+    public Batch next(long tenure) {
+        List<Outcome> timeOuts = new ArrayList<>();
+        try {
+            schedule.passTime().forEach((path, call) -> timeOuts.add(timeOut(path, call)));
+        } catch (RuntimeException e) {
+            takeArrived().forEach(outcome -> outcome.result.completeExceptionally(e));
+            throw e;
+        }
+        Map<String, WaitingAgent> present = new LinkedHashMap<>();
+        if (!engine.isStopping()) {
+            schedule.select(arrived.size() + timeOuts.size()).forEach((path, agent) -> {
+                if (agent.isPresentFor(path)) {
+                    present.put(path, agent);
+                } else {
+                    agent.answer.accept(null);
+                }
+            });
+        }
+        // Taken after the agents, so that the loss of a state is recorded before the call that brings it.
+        return new AgentBatch(
+                Stream.concat(takeArrived().stream(), timeOuts.stream()).toList(), present);
+    }
+
+    @Override
+    public void follow(Agenda agenda, long tenure) {
+        settings = agenda.agentSettings();
+        schedule.update(agenda);
+    }
+
+    @Override
+    public long nanosToNext() {
+        return schedule.nanosToNext();
+    }
+
+    @Override
+    public boolean expectsOutcomes() {
+        return schedule.openCalls() > arrived.size();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true; // an agent repeats its report
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        room.dismissAll();
+        takeArrived().forEach(outcome -> outcome.result.completeExceptionally(AgentReconcilers.stopped()));
+    }
+
+    private final class AgentBatch implements Batch {
+        private final List<Outcome> outcomes;
+        private final Map<String, WaitingAgent> agents;
+        private List<Boolean> results = List.of();
+        private List<AgentCall> begun = List.of();
+
+        AgentBatch(List<Outcome> outcomes, Map<String, WaitingAgent> agents) {
+            this.outcomes = outcomes;
+            this.agents = agents;
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return outcomes.isEmpty() && agents.isEmpty();
+        }
+
+        @Override
+        public void recordOutcomes(LedgerEdit edit) {
+            AgentEdit steps = edit.agents();
+            results = outcomes.stream().map(outcome -> outcome.edit.test(steps)).toList();
+        }
+
+        @Override
+        public void beginCalls(LedgerEdit edit, boolean holdsLease) {
+            AgentEdit steps = edit.agents();
+            begun = steps.begin(agents.keySet(), path -> Objects.requireNonNull(agents.get(path)).fallBack).stream()
+                    .map(each -> new AgentCall(each.call(), steps.settings(), each.isRollback()))
+                    .toList();
+        }
+
+        @Override
+        public void committed() {
+            begun.forEach(call ->
+                    Objects.requireNonNull(agents.remove(call.path())).answer.accept(call));
+            agents.values().forEach(room::enter);
+            for (int i = 0; i < outcomes.size(); i++) {
+                outcomes.get(i).result.complete(results.get(i));
+            }
+        }
+
+        @Override
+        public void failed(Throwable fault) {
+            agents.values().forEach(room::enter);
+            outcomes.forEach(outcome -> outcome.result.completeExceptionally(fault));
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.revtree.reconciler.internal.agent;
+
+import io.revtree.ConfigPath;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** One request of an agent for a call. It gets exactly one answer. Thread-safe. */
+public final class WaitingAgent {
+
+    final ConfigPath targets;
+    final Duration fallBack;
+
+    final Consumer<@Nullable AgentCall> answer;
+
+    /** The {@link #beginning}, which is empty for the root. */
+    final String prefix;
+
+    private final AgentRights rights;
+    private final Predicate<String> isPresent;
+
+    /** Guarded by the {@link WaitingRoom}. */
+    boolean hasLeft;
+
+    /**
+     * @param targets a result of {@link AgentDispatcher#spelled}
+     * @param fallBack the time after which the agent falls back; zero for never
+     * @param isPresent returns whether its connection, its login and its right to a target still hold, just before a call is opened for it
+     * @param answer gets the call, or null for none. It must be quick, and must not throw
+     */
+    public WaitingAgent(
+            ConfigPath targets,
+            AgentRights rights,
+            Duration fallBack,
+            Predicate<String> isPresent,
+            Consumer<@Nullable AgentCall> answer) {
+        this.targets = targets;
+        this.rights = rights;
+        this.fallBack = fallBack;
+        this.isPresent = isPresent;
+        this.answer = answer;
+        this.prefix = beginning(targets).isRoot() ? "" : beginning(targets).toString();
+    }
+
+    /** Returns the path before the first wildcard. */
+    public static ConfigPath beginning(ConfigPath targets) {
+        return isPattern(targets) ? beginning(targets.above()) : targets;
+    }
+
+    public static boolean isPattern(ConfigPath targets) {
+        return targets.segments().contains("*");
+    }
+
+    boolean isPresentFor(String target) {
+        try {
+            return isPresent.test(target);
+        } catch (RuntimeException e) {
+            return false; // its next request is told of the fault
+        }
+    }
+
+    /** Returns whether the agent wants the call of a target, and may have it. */
+    boolean takes(String target) {
+        List<String> wanted = targets.segments();
+        List<String> given = ConfigPath.parse(target).segments();
+        return IntStream.range(0, wanted.size())
+                        .allMatch(
+                                i -> wanted.get(i).equals("*") || wanted.get(i).equals(given.get(i)))
+                && rights.drives(target);
+    }
+}

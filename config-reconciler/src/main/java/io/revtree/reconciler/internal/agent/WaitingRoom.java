@@ -1,0 +1,132 @@
+package io.revtree.reconciler.internal.agent;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The pairing of the agents that wait at one server with the targets that may be called. Idle agents and the targets of absent ones cost no
+ * time: an agent is looked at only when it arrives, or when a target below its prefix does. Thread-safe.
+ */
+final class WaitingRoom {
+
+    enum Priority {
+        /** Due because of a rollback. */
+        URGENT,
+        /** In a first wave, for which all later changes wait. */
+        CANARY,
+        RETRY,
+        FRESH
+    }
+
+    private final Map<String, Set<WaitingAgent>> byPrefix = new LinkedHashMap<>();
+    private final List<Lane> lanes =
+            Stream.generate(Lane::new).limit(Priority.values().length).toList();
+
+    /** Adds an agent, or dismisses one that has left meanwhile. Returns whether there is a target for it. */
+    synchronized boolean enter(WaitingAgent agent) {
+        if (agent.hasLeft) {
+            agent.answer.accept(null);
+            return false;
+        }
+        byPrefix.computeIfAbsent(agent.prefix, first -> new LinkedHashSet<>(2)).add(agent);
+        List<Lane> offering = lanes.stream()
+                .filter(lane -> lane.targetsFor(agent).findAny().isPresent())
+                .toList();
+        offering.forEach(lane -> lane.candidates.add(agent));
+        return !offering.isEmpty();
+    }
+
+    /** Dismisses an agent. One that a transaction has taken may still get its call. */
+    synchronized void leave(WaitingAgent agent) {
+        agent.hasLeft = true;
+        if (remove(agent)) {
+            agent.answer.accept(null);
+        }
+    }
+
+    synchronized void dismissAll() {
+        byPrefix.values().stream().flatMap(Set::stream).toList().forEach(this::leave);
+    }
+
+    private boolean remove(WaitingAgent agent) {
+        lanes.forEach(lane -> lane.candidates.remove(agent));
+        Set<WaitingAgent> peers = byPrefix.get(agent.prefix);
+        boolean wasWaiting = peers != null && peers.remove(agent);
+        byPrefix.remove(agent.prefix, Set.of());
+        return wasWaiting;
+    }
+
+    synchronized void offer(String target, Priority priority) {
+        Lane lane = lane(priority);
+        lane.targets.add(target);
+        for (int end = target.length(); end >= 0; end = target.lastIndexOf('/', end - 1)) {
+            lane.candidates.addAll(byPrefix.getOrDefault(target.substring(0, end), Set.of()));
+        }
+    }
+
+    synchronized void withdraw(String target) {
+        lanes.forEach(lane -> lane.targets.remove(target));
+    }
+
+    synchronized void withdrawAll() {
+        lanes.forEach(lane -> lane.targets.clear());
+    }
+
+    synchronized boolean mayHavePair(Priority priority) {
+        return !lane(priority).candidates.isEmpty();
+    }
+
+    /** Takes up to some agents out, each for another target. The targets stay on offer until the records have their calls. */
+    synchronized Map<String, WaitingAgent> pair(Priority priority, int limit) {
+        Lane lane = lane(priority);
+        Map<String, WaitingAgent> pairs = new LinkedHashMap<>();
+        while (pairs.size() < limit && !lane.candidates.isEmpty()) {
+            WaitingAgent agent = lane.candidates.iterator().next();
+            lane.candidates.remove(agent);
+            lane.targetsFor(agent).findFirst().ifPresent(target -> {
+                pairs.put(target, agent);
+                remove(agent);
+                lane.targets.remove(target);
+                lane.last = target;
+            });
+        }
+        // Another agent gets its turn if the chosen one turns out to be gone.
+        pairs.keySet().forEach(target -> offer(target, priority));
+        return pairs;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the lanes are made from the same values
+    private Lane lane(Priority priority) {
+        return lanes.get(priority.ordinal());
+    }
+
+    /** The targets of one priority, and the agents for which there may be one. */
+    private static final class Lane {
+        private final NavigableSet<String> targets = new TreeSet<>();
+        private final Set<WaitingAgent> candidates = new LinkedHashSet<>();
+
+        /** A search begins after this target, so that one which keeps changing does not starve the others of its agent. */
+        private String last = "";
+
+        Stream<String> targetsFor(WaitingAgent agent) {
+            if (!WaitingAgent.isPattern(agent.targets)) {
+                return Stream.of(agent.targets.toString()).filter(targets::contains);
+            }
+            String below = agent.prefix + "/";
+            return Stream.concat(last.startsWith(below) ? after(last, below) : Stream.empty(), after(below, below))
+                    .filter(agent::takes);
+        }
+
+        /** The stream of a subset would count it first. */
+        private Stream<String> after(String start, String prefix) {
+            return Stream.iterate(
+                    targets.higher(start), next -> next != null && next.startsWith(prefix), targets::higher);
+        }
+    }
+}

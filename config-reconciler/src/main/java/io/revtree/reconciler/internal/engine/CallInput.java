@@ -1,0 +1,74 @@
+package io.revtree.reconciler.internal.engine;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.protobuf.Message;
+import io.revtree.ConfigView;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.reconciler.Target;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON object that a program gets for one call. docs/guides/drivers.md lists its members. Thread-safe.
+ *
+ * @param shared the nodes and containers that every call reads
+ * @param isContainer tells which of these are containers
+ * @param readsReferences whether a call also reads the nodes that its target refers to
+ */
+public record CallInput(JsonCodec codec, List<String> shared, Predicate<String> isContainer, boolean readsReferences) {
+
+    /** @param views returns the view in which a path is read */
+    public JsonObject of(Target<Message> target, Function<String, ConfigView> views) {
+        JsonObject input = new JsonObject();
+        input.addProperty("path", target.path());
+        input.add("wanted", json(target.isRemoved() ? null : target.wanted()));
+        input.add("applied", json(target.applied()));
+        input.addProperty("removed", target.isRemoved());
+        input.addProperty("certain", target.isCertain());
+        input.addProperty("attempt", target.attempt());
+        input.addProperty("number", target.number());
+        input.addProperty("commit", target.commit().toString());
+        input.add("reads", reads(target, views));
+        if (target.movedTo() != null) {
+            input.addProperty("moved_to", target.movedTo());
+        }
+        if (target.movedFrom() != null) {
+            input.addProperty("moved_from", target.movedFrom());
+        }
+        Message tried = target.tried();
+        if (tried != null) {
+            input.add("tried", json(tried));
+        }
+        return input;
+    }
+
+    private JsonObject reads(Target<Message> target, Function<String, ConfigView> views) {
+        JsonObject reads = new JsonObject();
+        shared.forEach(path -> reads.add(path, read(views.apply(path), path, isContainer.test(path))));
+        if (readsReferences) {
+            target.references().forEach(path -> reads.add(path, read(views.apply(path), path, false)));
+        }
+        return reads;
+    }
+
+    private JsonElement read(ConfigView view, String path, boolean hasChildren) {
+        if (!view.exists(path)) {
+            return JsonNull.INSTANCE;
+        }
+        if (!hasChildren) {
+            return json(view.getDeep(path));
+        }
+        JsonArray children = new JsonArray();
+        view.list(path, -1).forEach(child -> children.add(json(child)));
+        return children;
+    }
+
+    private JsonElement json(@Nullable Message node) {
+        return node == null ? JsonNull.INSTANCE : codec.element(node);
+    }
+}

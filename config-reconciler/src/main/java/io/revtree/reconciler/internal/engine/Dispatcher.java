@@ -1,0 +1,58 @@
+package io.revtree.reconciler.internal.engine;
+
+import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.ledger.Agenda;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
+
+/**
+ * The part of an instance that chooses and makes calls: with a driver in this process, or through agents. Its {@link Engine} calls it in one
+ * thread, unless a method says otherwise.
+ */
+public interface Dispatcher {
+
+    /** The outcomes that one transaction is to record, and the calls that it is to begin. The transaction may run several times. */
+    interface Batch {
+
+        boolean isEmpty();
+
+        void recordOutcomes(LedgerEdit edit);
+
+        /** @param holdsLease whether this instance holds the lease, also by the records */
+        void beginCalls(LedgerEdit edit, boolean holdsLease);
+
+        /** Starts the calls that the last run has begun. */
+        void committed();
+
+        void failed(Throwable fault);
+    }
+
+    /** Returns the limits that hold in a transaction. */
+    CallLimits limits(LedgerEdit edit);
+
+    /** Returns whether only the holder of the lease begins calls. */
+    boolean needsLease();
+
+    /** @param tenure the number of the lease; 0 if this instance does not hold it */
+    Batch next(long tenure);
+
+    /** Takes over a newer state of the records. After a failure, the next call starts anew. */
+    void follow(Agenda agenda, long tenure);
+
+    /** Returns the time until there is a batch, unless something wakes the engine; {@link Long#MAX_VALUE} for never. */
+    long nanosToNext();
+
+    /** Returns whether further outcomes are likely soon, which could share the next transaction. */
+    boolean expectsOutcomes();
+
+    /** Returns whether a stop would lose no outcome. */
+    boolean isIdle();
+
+    /** Notes that the lease was won or lost. Any thread calls this. */
+    default void leaseChanged() {}
+
+    /** Interrupts the calls that run in this process. Any thread calls this. */
+    default void interruptCalls() {}
+
+    /** Ends everything, after the last round. */
+    void close();
+}

@@ -1,0 +1,170 @@
+package io.revtree.service.agent;
+
+import com.google.gson.JsonObject;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.Region;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.reconciler.internal.agent.AgentCall;
+import io.revtree.reconciler.internal.agent.AgentDispatcher;
+import io.revtree.reconciler.internal.agent.AgentReconcilers;
+import io.revtree.reconciler.internal.agent.WaitingAgent;
+import io.revtree.reconciler.internal.engine.ProgramExit;
+import io.revtree.service.access.Permit;
+import io.revtree.service.request.CallReport;
+import io.revtree.service.request.CallRequest;
+import io.revtree.service.request.RequestException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The reconcilers that a server runs, and the two operations of their agents. Thread-safe. */
+public final class AgentService implements AutoCloseable {
+
+    private final ConfigRoot root;
+    private final JsonCodec codec;
+    private final AgentReconcilers reconcilers;
+
+    public AgentService(ConfigRoot root, JsonCodec codec) {
+        this.root = root;
+        this.codec = codec;
+        this.reconcilers = new AgentReconcilers(root);
+    }
+
+    /** Runs the reconcilers from now on, also while no agent waits. */
+    public void start() {
+        reconcilers.start();
+    }
+
+    /**
+     * Lets an agent wait for a call.
+     *
+     * @param isPresent returns whether its connection and its login still hold
+     * @param answer gets the call, or null for none, once and in any thread. It must be quick, and must not throw
+     * @return an action that ends the wait
+     */
+    public Runnable await(
+            Permit permit, CallRequest request, BooleanSupplier isPresent, Consumer<@Nullable Delivery> answer) {
+        AgentDispatcher reconciler = reconciler(permit, request.reconciler());
+        ConfigPath targets = reconciler.spelled(request.path());
+        DriveRights rights = rights(permit, request.reconciler(), reconciler);
+        rights.require(targets);
+        if (request.isLost() && WaitingAgent.isPattern(targets)) {
+            throw RequestException.malformed(
+                    "only the state of a single target can be lost; give its path instead of a pattern");
+        }
+        checkReads(request, reconciler.hasReads());
+        Supplier<DriveRights> current = () -> rights(permit.now(), request.reconciler(), reconciler);
+        return reconciler.await(
+                new WaitingAgent(
+                        targets,
+                        rights,
+                        request.fallBack(),
+                        target -> isPresent.getAsBoolean() && current.get().drives(target),
+                        call -> answer.accept(call == null ? null : new Delivery(reconciler, request, call, current))),
+                request.isLost());
+    }
+
+    private static void checkReads(CallRequest request, boolean hasReads) {
+        if (request.isWantedOnly() && hasReads) {
+            throw RequestException.unfit(
+                    "the calls of the reconciler " + request.reconciler()
+                            + " have reads, which the agent's file would lack; leave out --out, and let a program write the file");
+        }
+    }
+
+    /** Records a report. The result completes once that is stored, and fails with a conflict if the report does not count. */
+    public CompletableFuture<Void> report(Permit permit, CallReport report) {
+        AgentDispatcher reconciler = reconciler(permit, report.reconciler());
+        ConfigPath target = reconciler.spelled(report.path());
+        if (WaitingAgent.isPattern(target)) {
+            throw RequestException.malformed("a report has the path of its call, not a pattern");
+        }
+        DriveRights rights = rights(permit, report.reconciler(), reconciler);
+        rights.require(target);
+        ProgramExit exit = report.exitCode() == null
+                ? null
+                : new ProgramExit(report.exitCode(), report.output().strip());
+        return reconciler
+                .report(target.toString(), report.number(), exit, codec, rights)
+                .thenAccept(counts -> {
+                    if (!counts) {
+                        throw new ReconcilerException(
+                                FaultKind.CONFLICT,
+                                "call " + report.number() + " for " + target
+                                        + " is not open, so the report does not count; wait for the next call");
+                    }
+                });
+    }
+
+    private AgentDispatcher reconciler(Permit permit, String name) {
+        if (permit.drivable(name) == Region.NONE) {
+            throw permit.hasPolicy()
+                    ? permit.refusal("drive any target of the reconciler " + name)
+                    : RequestException.forbidden("only admins drive targets on a server without an access file; grant "
+                            + permit.caller().name()
+                            + " the right drive in one, and give it to revtree serve --access");
+        }
+        return reconcilers.named(name);
+    }
+
+    private DriveRights rights(Permit permit, String name, AgentDispatcher reconciler) {
+        String branch = reconciler.branch();
+        return new DriveRights(permit, name, (branch.equals(root.name()) ? root : root.branch(branch)).head());
+    }
+
+    /** Ends all waits, and refuses further requests. */
+    @Override
+    public void close() {
+        reconcilers.close();
+    }
+
+    /** A call that is recorded as open, on its way to the agent. For one thread at a time. */
+    public final class Delivery {
+        private final AgentDispatcher reconciler;
+        private final CallRequest request;
+        private final AgentCall call;
+        private final Supplier<DriveRights> rights;
+
+        private Delivery(
+                AgentDispatcher reconciler, CallRequest request, AgentCall call, Supplier<DriveRights> rights) {
+            this.reconciler = reconciler;
+            this.request = request;
+            this.call = call;
+            this.rights = rights;
+        }
+
+        /** Reads the input under the caller's present rights, and audits its secrets. */
+        public JsonObject input() {
+            checkReads(request, call.hasReads());
+            DriveRights present = rights.get();
+            JsonObject input = call.input(codec, present);
+            call.revealed()
+                    .forEach(path -> present.permit()
+                            .audit()
+                            .record(
+                                    "reveal",
+                                    new TreeMap<>(Map.of(
+                                            "path",
+                                            path,
+                                            "depth",
+                                            -1,
+                                            "commit",
+                                            call.commit().toString(),
+                                            "reconciler",
+                                            request.reconciler()))));
+            return input;
+        }
+
+        /** Fails the call, because the agent does not get it. */
+        public void fail(Throwable fault) {
+            reconciler.undelivered(call, fault);
+        }
+    }
+}
