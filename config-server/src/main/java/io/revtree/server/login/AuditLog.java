@@ -33,8 +33,11 @@ public final class AuditLog {
 
     private static final int TEXT_CHARS_MAX = 500;
 
-    /** The most credentials that are remembered as used. All are forgotten when there are more, and recorded once again. */
-    private static final int USED_MAX = 10_000;
+    /**
+     * The most credentials that are remembered as used: those of 50,000 agents before and after a rotation, in about 12 MB. All are
+     * forgotten when there are more, and recorded once again.
+     */
+    private static final int USED_MAX = 100_000;
 
     private final boolean isBehindProxy;
     private final Consumer<String> counter;
