@@ -185,4 +185,22 @@ class AccessCommandTest {
         check(issuers, "--no-schema --claim ref").fails(2, "ISSUER/NAME=VALUE");
         check(EXAMPLE, "/device/x --who token:anna").fails(1, "/device/x");
     }
+
+    @Test
+    void driveIsExplainedForEachReconciler() throws IOException {
+        String file = Files.writeString(folder.resolve("agents.yaml"), """
+                rules:
+                  - {who: "token:host-{name}", drive: {web: "/devices/{name}", dns: "/devices/{name}/ports/*"}}
+                """).toString();
+
+        assertThat(check(file, "/devices/a --who token:host-a --role read --require drive")
+                        .lines())
+                .contains(
+                        "read       no: no rule grants it",
+                        "drive      only some nodes below it: for dns by line 2",
+                        "drive      yes: for web by line 2");
+        CommandLineRun.Result other = check(file, "/devices/b --who token:host-a --require drive");
+        assertThat(other.code()).isEqualTo(1);
+        assertThat(other.err()).contains("may not drive /devices/b");
+    }
 }

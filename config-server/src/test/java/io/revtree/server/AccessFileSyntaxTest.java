@@ -197,6 +197,23 @@ class AccessFileSyntaxTest {
             rules: [{who: token:a, write: /**, branches: []}]                | branches is empty
             rules: [{who: token:a, read: /**, branches: main}]               | branches limits only write
             rules: [{who: token:a, read: /, read: /**}]                      | stands twice
+            rules: [{who: token:a, drive: /devices/a}]                       | drive must be a mapping
+            rules: [{who: token:a, drive: {}}]                               | drive is empty
+            rules: [{who: token:a, drive: {w: []}}]                          | name its targets
+            rules: [{who: token:a, drive: {"*": /}}]                         | not the name of a reconciler
+            rules: [{who: token:a, drive: {w: "/devices/{name}"}}]           | has {name} once
+            rules: [{who: "token:{name}{name}", drive: {w: /}}]              | has {name} once
+            rules: [{who: "token:{host}", drive: {w: /}}]                    | has {name} once
+            rules: [{who: "group:ci/{name}", drive: {w: /}}]                 | has {name} once
+            rules: [{who: "token:{name}", drive: {w: "/devices/a{name}"}}]   | one whole key
+            rules: [{who: "token:{name}", drive: {w: "/devices/{id}"}}]      | the only placeholder
+            rules: [{who: "token:{name}", drive: {w: "/{name}"}}]            | could match a field
+            rules: [{who: "token:{name}", drive: {w: "/**/{name}"}}]         | could match a field
+            rules: [{who: "token:{name}", drive: {w: "/*/{name}"}}]          | could match a field
+            rules: [{who: "token:{name}", drive: {w: "/notes/{name}"}}]      | or a position
+            rules: [{who: "token:{name}", drive: {w: "/device/{name}"}}]     | did you mean /devices/{name}?
+            rules: [{who: "token:{name}", drive: {w: "/logical_devices/*/ports/{name}"}}] | then a comma
+            rules: [{who: token:a, drive: {w: /}, write: /, branches: "{name}"}] | without braces
             protect: [{paths: /**}]                                          | a protection lacks branch
             protect: [{branch: "main, test", paths: /**}]                    | is not the name of one branch
             protect: [{branch: main, paths: []}]                             | paths is empty

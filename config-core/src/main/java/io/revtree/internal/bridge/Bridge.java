@@ -115,6 +115,12 @@ public interface Bridge {
         return Objects.toString(PatternBinding.removedFieldIn(CORE.compiled(schema), PathPattern.parse(pattern)), null);
     }
 
+    /** Returns whether a pattern can match a node, or a container without keys, by the names of one schema. */
+    static boolean fits(Schema schema, String pattern) {
+        return PatternBinding.fits(
+                PathPattern.parse(pattern), CORE.compiled(schema).root());
+    }
+
     /** Prepares an {@linkplain ConfigBranch#upgradeSchema upgrade} to another schema than that of the root. */
     PreparedCommit prepareUpgrade(ConfigBranch branch, Schema newer, String message);
 

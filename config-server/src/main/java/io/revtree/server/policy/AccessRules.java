@@ -8,9 +8,11 @@ import io.revtree.service.access.Protection;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One good version of an access file. The rules are searched once for a caller; later requests cost one look-up. Thread-safe. */
 public final class AccessRules implements AccessPolicy {
@@ -26,12 +28,31 @@ public final class AccessRules implements AccessPolicy {
     /** A renewed token is another identity, since its claims differ, but gets the same list. */
     private final Map<BitSet, List<Grant>> byMatches = new ConcurrentHashMap<>();
 
-    /** An entry of {@code rules}, with the line on which it begins. */
-    public record Rule(int line, List<Who> who, Grant grant) {
+    /**
+     * An entry of {@code rules}, with the line on which it begins.
+     *
+     * @param template null unless the rule has a placeholder
+     */
+    public record Rule(
+            int line, List<Who> who, Grant grant, @Nullable RuleTemplate template) {
 
         /** Returns whether the rule holds for a caller. */
         public boolean matches(Identity caller) {
-            return who.stream().anyMatch(each -> each.matches(caller));
+            return who.stream()
+                    .anyMatch(
+                            each -> template == null ? each.matches(caller) : RuleTemplate.match(each, caller) != null);
+        }
+
+        /** Returns the rights of a caller for whom the rule holds. */
+        public Grant grantFor(Identity caller) {
+            if (template == null) {
+                return grant;
+            }
+            List<String> names = who.stream()
+                    .map(each -> RuleTemplate.match(each, caller))
+                    .filter(Objects::nonNull)
+                    .toList();
+            return template.fill(grant, names);
         }
     }
 
@@ -66,6 +87,9 @@ public final class AccessRules implements AccessPolicy {
         BitSet matches = new BitSet();
         for (int i = 0; i < rules.size(); i++) {
             matches.set(i, rules.get(i).matches(caller));
+        }
+        if (matches.stream().anyMatch(i -> rules.get(i).template != null)) {
+            return matches.stream().mapToObj(i -> rules.get(i).grantFor(caller)).toList();
         }
         return bounded(byMatches)
                 .computeIfAbsent(

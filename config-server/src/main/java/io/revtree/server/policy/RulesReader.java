@@ -12,12 +12,15 @@ import io.revtree.service.access.Protection;
 import io.revtree.service.yaml.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +30,11 @@ public final class RulesReader {
     private static final String RULE = "{who: [\"token:anna\"], read: [\"/**\"]}";
     private static final String PROTECTION = "{branch: main, paths: [\"/**\"], approvals: 1}";
     private static final String CLAIMS = "{issuer: github, claims: {repository_id: \"123\"}}";
-    private static final List<String> RIGHTS = List.of("read", "write", "reveal", "approve");
-    private static final List<String> RULE_KEYS = List.of("who", "read", "write", "reveal", "approve", "branches");
+    private static final List<String> RIGHTS = List.of("read", "write", "reveal", "approve", "drive");
+    private static final List<String> RULE_KEYS =
+            List.of("who", "read", "write", "reveal", "approve", "drive", "branches");
+    private static final String DRIVE = "{web: [\"/hosts/{name}\"]}";
+    private static final Pattern RECONCILER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final Pattern APPROVALS = Pattern.compile("[1-9][0-9]?");
 
     private final @Nullable Patterns patterns;
@@ -89,29 +95,71 @@ public final class RulesReader {
         if (keys == null) {
             return;
         }
+        Value drive = keys.get("drive");
+        Map<String, Predicate<String>> templates = new HashMap<>();
+        // Without drive, braces are ordinary characters of names and keys.
+        UnaryOperator<String> check = drive == null ? this::checked : pattern -> checked(pattern, templates);
         Value who = keys.get("who");
-        List<Who> callers = who == null
-                ? List.of()
-                : who.atLeastOne("name a caller, or remove the rule").stream()
-                        .map(this::who)
-                        .filter(Objects::nonNull)
-                        .toList();
+        List<Value> entries = who == null ? List.of() : who.atLeastOne("name a caller, or remove the rule");
         Value branches = keys.get("branches");
         Grant grant = new Grant(
-                granted(keys.get("read")),
-                granted(keys.get("write")),
-                granted(keys.get("reveal")),
-                granted(keys.get("approve")),
+                granted(keys.get("read"), check),
+                granted(keys.get("write"), check),
+                granted(keys.get("reveal"), check),
+                granted(keys.get("approve"), check),
                 branches == null
                         ? Grant.ALL_BRANCHES
-                        : Value.each(branches.atLeastOne("name a branch, or remove it for all"), RulesReader::branch));
+                        : Value.each(branches.atLeastOne("name a branch, or remove it for all"), RulesReader::branch),
+                drive == null ? Map.of() : drive(drive, check));
+        boolean isTemplate =
+                drive != null && (!templates.isEmpty() || entries.stream().anyMatch(RulesReader::hasBrace));
+        List<Who> callers = entries.stream()
+                .map(entry -> isTemplate ? whoWithName(entry) : who(entry))
+                .filter(Objects::nonNull)
+                .toList();
+        if (drive != null && branches != null && grant.branches().stream().anyMatch(RuleTemplate::hasBrace)) {
+            branches.refuse("{name} stands only for a key in a pattern; name the branches without braces");
+        }
         if (branches != null && !keys.containsKey("write")) {
             branches.refuse("branches limits only write, which this rule lacks; the other rights hold on all branches");
         }
         if (rule.problems().reports() == before && RIGHTS.stream().noneMatch(keys::containsKey)) {
-            rule.refuse("the rule grants nothing; add read, write, reveal or approve");
+            rule.refuse("the rule grants nothing; add read, write, reveal, approve or drive");
         }
-        rules.add(new Rule(rule.line(), callers, grant));
+        rules.add(new Rule(rule.line(), callers, grant, isTemplate ? new RuleTemplate(templates) : null));
+    }
+
+    private static Map<String, List<String>> drive(Value value, UnaryOperator<String> check) {
+        Map<String, Value> given = value.members(DRIVE);
+        if (given == null) {
+            return Map.of();
+        }
+        if (given.isEmpty()) {
+            value.refuse("drive is empty; name a reconciler and its targets, as in " + DRIVE);
+        }
+        Map<String, List<String>> drive = new HashMap<>();
+        given.forEach((name, targets) -> {
+            if (!RECONCILER.matcher(name).matches()) {
+                targets.refuse("\"" + name + "\" is not the name of a reconciler; list each one, as in " + DRIVE);
+            }
+            drive.put(name, Value.each(targets.atLeastOne("name its targets, as in " + DRIVE), check));
+        });
+        return drive;
+    }
+
+    private static boolean hasBrace(Value entry) {
+        return entry.json().isJsonPrimitive()
+                ? RuleTemplate.hasBrace(entry.json().getAsString())
+                : entry.json().toString().contains(RuleTemplate.NAME);
+    }
+
+    private @Nullable Who whoWithName(Value entry) {
+        Who who = who(entry);
+        if (who != null && !RuleTemplate.callerName(who).matches("[^{}]*\\{name}[^{}]*")) {
+            entry.refuse("each caller of a rule with a placeholder has {name} once, and no other braces;"
+                    + " write token:host-{name} or user:ISSUER/{name}, or give this caller its own rule");
+        }
+        return who;
     }
 
     private @Nullable Who who(Value entry) {
@@ -171,18 +219,33 @@ public final class RulesReader {
                 + (near == null ? "add it under issuers" : "did you mean " + near + "?"));
     }
 
-    private List<String> granted(@Nullable Value value) {
-        return value == null
-                ? List.of()
-                : Value.each(value.oneOrMore(), pattern -> {
-                    if (patterns == null) {
-                        ConfigPath.parse(pattern);
-                    } else if (!granted.contains(pattern)) {
-                        patterns.checkGranted(pattern);
-                        granted.add(pattern);
-                    }
-                    return pattern;
-                });
+    private static List<String> granted(@Nullable Value value, UnaryOperator<String> check) {
+        return value == null ? List.of() : Value.each(value.oneOrMore(), check);
+    }
+
+    private String checked(String pattern) {
+        if (patterns == null) {
+            ConfigPath.parse(pattern);
+        } else if (!granted.contains(pattern)) {
+            patterns.checkGranted(pattern);
+            granted.add(pattern);
+        }
+        return pattern;
+    }
+
+    /** Checks a pattern of a rule with {@code drive}, and adds it to the templates if it has the placeholder. */
+    private String checked(String pattern, Map<String, Predicate<String>> templates) {
+        if (!RuleTemplate.hasBrace(pattern)) {
+            return checked(pattern);
+        }
+        for (String segment : ConfigPath.parse(pattern).segments()) {
+            if (RuleTemplate.hasBrace(segment) && !segment.equals(RuleTemplate.NAME)) {
+                throw new IllegalArgumentException(pattern + ": the only placeholder is {name}, for one whole key;"
+                        + " write it as in /hosts/{name}, and braces within a key as %7B and %7D");
+            }
+        }
+        templates.put(pattern, patterns == null ? any -> true : patterns.checkTemplate(pattern, RuleTemplate.NAME));
+        return pattern;
     }
 
     private void readProtection(Value value) {

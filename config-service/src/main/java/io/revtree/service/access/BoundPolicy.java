@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 final class BoundPolicy {
 
     /** The most entries of each cache, which begins again when it is full. */
-    private static final int CACHED_MAX = 10_000;
+    private static final int CACHED_MAX = 4_096;
 
     final AccessPolicy policy;
 
@@ -22,12 +22,13 @@ final class BoundPolicy {
     private final Set<String> branchPatterns;
     private final List<Bound> protections;
     private final Map<List<Grant>, Rights> byGrants = new ConcurrentHashMap<>();
-    private final Map<String, Last> byCaller = new ConcurrentHashMap<>();
+    private final Map<String, Granted> byCaller = new ConcurrentHashMap<>();
     private final Map<String, List<Permit.Protected>> byBranch = new ConcurrentHashMap<>();
 
     private record Bound(Protection protection, Region region) {}
 
-    private record Last(List<Grant> grants, Rights rights) {}
+    /** The grants of one caller, with all rights but {@code drive} compiled. */
+    record Granted(List<Grant> grants, Rights rights) {}
 
     BoundPolicy(AccessPolicy policy, Patterns patterns) {
         this.policy = policy;
@@ -41,16 +42,32 @@ final class BoundPolicy {
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing a thousand grants would cost more than a read
-    Rights rights(Identity caller) {
+    Granted granted(Identity caller) {
         List<Grant> grants = policy.grants(caller);
-        Last last = byCaller.get(caller.name());
+        Granted last = byCaller.get(caller.name());
         if (last == null || last.grants != grants) {
             Rights rights = bounded(byGrants)
-                    .computeIfAbsent(List.copyOf(grants), own -> compiled(() -> new Rights(own, patterns)));
-            last = new Last(grants, rights);
+                    .computeIfAbsent(withoutDrive(grants), own -> compiled(() -> new Rights(own, patterns)));
+            last = new Granted(grants, rights);
             bounded(byCaller).put(caller.name(), last);
         }
-        return last.rights;
+        return last;
+    }
+
+    /** The agents of a fleet mostly differ in their targets alone, and then share their other rights. */
+    private static List<Grant> withoutDrive(List<Grant> grants) {
+        return grants.stream()
+                .map(each -> each.drive().isEmpty()
+                        ? each
+                        : new Grant(each.read(), each.write(), each.reveal(), each.approve(), each.branches()))
+                .toList();
+    }
+
+    /** Compiles the targets of a caller. That takes microseconds, while a cache would take kilobytes for each agent. */
+    Region drivable(List<Grant> grants, String reconciler) {
+        return compiled(() -> patterns.region(grants.stream()
+                .flatMap(each -> each.drive().getOrDefault(reconciler, List.of()).stream())
+                .toList()));
     }
 
     /** Returns the protections of a branch. */

@@ -1,6 +1,8 @@
 package io.revtree.service.access;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The rights that one rule gives. Paths are patterns as for a search: {@code /sites/a} is the own fields of that node, and
@@ -11,9 +13,15 @@ import java.util.List;
  * @param reveal the nodes whose secrets may be read plain
  * @param approve the protected nodes whose changes may be approved
  * @param branches the branches on which {@code write} holds; a {@code *} in a name stands for any text
+ * @param drive the targets whose calls an agent may fetch and report, by the name of their reconciler
  */
 public record Grant(
-        List<String> read, List<String> write, List<String> reveal, List<String> approve, List<String> branches) {
+        List<String> read,
+        List<String> write,
+        List<String> reveal,
+        List<String> approve,
+        List<String> branches,
+        Map<String, List<String>> drive) {
 
     /** The value of {@link #branches} for a rule that holds on all of them. */
     public static final List<String> ALL_BRANCHES = List.of("*");
@@ -25,6 +33,22 @@ public record Grant(
         reveal = List.copyOf(reveal);
         approve = List.copyOf(approve);
         branches = List.copyOf(branches);
+        drive = drive.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> List.copyOf(each.getValue())));
+    }
+
+    /**
+     * Creates a grant without the right to drive.
+     *
+     * @param read the nodes that may be read
+     * @param write the nodes that may be changed and read
+     * @param reveal the nodes whose secrets may be read plain
+     * @param approve the protected nodes whose changes may be approved
+     * @param branches the branches on which {@code write} holds
+     */
+    public Grant(
+            List<String> read, List<String> write, List<String> reveal, List<String> approve, List<String> branches) {
+        this(read, write, reveal, approve, branches, Map.of());
     }
 
     /**

@@ -1,15 +1,18 @@
 package io.revtree.service.access;
 
 import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.Bridge;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +23,9 @@ import org.slf4j.LoggerFactory;
 public final class Patterns {
 
     private static final Logger LOG = LoggerFactory.getLogger(Patterns.class);
+
+    /** A valid key for strings and all integers, and never the name of a field. */
+    private static final String SAMPLE_KEY = "2147483647";
 
     private final ConfigRoot root;
     private final ConfigSnapshot bound;
@@ -73,6 +79,41 @@ public final class Patterns {
             throw new InvalidPathException(
                     pattern, "leads into a container without keys, which is granted as a whole; name the container");
         }
+    }
+
+    /**
+     * Checks a pattern that gives a right, and in which some segments are a placeholder for a key.
+     *
+     * @return a test for the pattern with a text in those places, which fails if the text is not a key there
+     * @throws IllegalArgumentException if the pattern is wrong, or the placeholder could match anything but a key
+     */
+    public Predicate<String> checkTemplate(String template, String placeholder) {
+        if (warnIfRemoved(template)) {
+            return pattern -> false;
+        }
+        ConfigPath sample = ConfigPath.ROOT;
+        for (String segment : ConfigPath.parse(template).segments()) {
+            if (segment.equals(placeholder) && Bridge.fits(schema, sample.toString())) {
+                throw new IllegalArgumentException(
+                        template + ": " + placeholder + " could match a field or a position here;"
+                                + " put it behind the full path of a container with keys");
+            }
+            sample = sample.with(segment.equals(placeholder) ? SAMPLE_KEY : segment);
+        }
+        try {
+            checkGranted(sample.toString());
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()).replace(SAMPLE_KEY, placeholder), e);
+        }
+        // Only the earlier name of a field justifies a search of the history, which a wrong key would start too.
+        boolean hasPresentNames = Bridge.fits(schema, sample.toString());
+        return pattern -> {
+            try {
+                return hasPresentNames ? Bridge.fits(schema, pattern) : region(List.of(pattern)) != Region.NONE;
+            } catch (InvalidPathException | NodeNotFoundException e) {
+                return false;
+            }
+        };
     }
 
     /** Returns the nodes that patterns match. An application can also name a field that the schema has got since. */

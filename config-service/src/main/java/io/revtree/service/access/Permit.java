@@ -24,6 +24,8 @@ public final class Permit {
     /** Null if the role alone decides. */
     private final @Nullable Rights rights;
 
+    private final List<Grant> grants;
+
     /**
      * Nodes that only a proposal changes.
      *
@@ -37,7 +39,9 @@ public final class Permit {
         this.policy = policy;
         this.caller = caller;
         this.audit = audit;
-        this.rights = policy == null || isAdmin() ? null : policy.rights(caller);
+        BoundPolicy.Granted granted = policy == null || isAdmin() ? null : policy.granted(caller);
+        this.rights = granted == null ? null : granted.rights();
+        this.grants = granted == null ? List.of() : granted.grants();
     }
 
     public Identity caller() {
@@ -116,6 +120,14 @@ public final class Permit {
 
     public Region approvable() {
         return caller.ceiling() == Ceiling.READ ? Region.NONE : rights == null ? Region.ALL : rights.approvable;
+    }
+
+    /**
+     * Returns the targets of a reconciler whose calls the caller may fetch and report; {@link Region#NONE} if there are none. Each call
+     * compiles a region of some kilobytes, which a waiting request should not keep.
+     */
+    public Region drivable(String reconciler) {
+        return isAdmin() ? Region.ALL : policy == null ? Region.NONE : policy.drivable(grants, reconciler);
     }
 
     /** Returns the protections of a branch. */
@@ -203,7 +215,9 @@ public final class Permit {
     /** Refuses a caller to whom no rule grants anything to read. A valid login alone grants nothing. */
     public void requireAnyRight() {
         if (readable() == Region.NONE) {
-            throw RequestException.forbidden("no rule grants " + caller.name() + " anything; "
+            boolean drives = grants.stream().anyMatch(grant -> !grant.drive().isEmpty());
+            throw RequestException.forbidden("no rule grants " + caller.name()
+                    + (drives ? " the right to read, which drive does not include; " : " anything; ")
                     + Objects.requireNonNullElse(warning(), "ask an admin for one"));
         }
     }

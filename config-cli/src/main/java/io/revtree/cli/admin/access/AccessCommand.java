@@ -67,7 +67,7 @@ public final class AccessCommand extends ServiceCommand {
     @Option(
             names = "--require",
             paramLabel = "RIGHT",
-            description = "End with 1 unless the caller may read, write, reveal or approve the path.")
+            description = "End with 1 unless the caller may read, write, reveal, approve or drive the path.")
     private @Nullable String required;
 
     @Option(names = "--no-schema", description = "Check without a tree. A pattern can then be wrong and pass.")
@@ -76,7 +76,8 @@ public final class AccessCommand extends ServiceCommand {
     @Override
     protected void run(Output out) {
         checkArguments();
-        Right right = requiredRight();
+        boolean requiresDrive = "drive".equals(required);
+        Right right = requiresDrive ? null : requiredRight();
         if (withoutSchema) {
             report(read(null), out);
             return;
@@ -107,10 +108,15 @@ public final class AccessCommand extends ServiceCommand {
             for (Right each : Right.values()) {
                 print(each.key(), decision.explain(each), out);
             }
+            if (requiresDrive
+                    || rules.rules().stream()
+                            .anyMatch(rule -> !rule.grant().drive().isEmpty())) {
+                decision.explainDrive().forEach(answer -> print("drive", answer, out));
+            }
             print("protected", decision.explainProtection(), out);
-            if (right != null && !decision.has(right)) {
+            if ((requiresDrive && !decision.drives()) || (right != null && !decision.has(right))) {
                 out.flush();
-                throw new CommandFault("the caller may not " + right.key() + " " + place + " on branch " + branch);
+                throw new CommandFault("the caller may not " + required + " " + place + " on branch " + branch);
             }
         }
     }
@@ -136,7 +142,8 @@ public final class AccessCommand extends ServiceCommand {
                 : Arrays.stream(Right.values())
                         .filter(right -> right.key().equals(required))
                         .findFirst()
-                        .orElseThrow(() -> usage("--require is read, write, reveal or approve, not " + required));
+                        .orElseThrow(
+                                () -> usage("--require is read, write, reveal, approve or drive, not " + required));
     }
 
     private AccessRules read(@Nullable Patterns patterns) {

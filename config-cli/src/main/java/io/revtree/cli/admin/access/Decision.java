@@ -12,13 +12,16 @@ import io.revtree.service.access.Audit;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Identity.Ceiling;
+import io.revtree.service.access.Permit;
 import io.revtree.service.access.Protection;
 import io.revtree.service.text.Text;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rights of one caller at one place, with their reasons. Each answer is that of the server's own {@link Access}. The rules behind it
@@ -47,7 +50,7 @@ final class Decision {
         this.allowed = ask(file, caller);
         for (Rule rule : file.rules()) {
             if (rule.matches(caller)) {
-                Grant own = rule.grant();
+                Grant own = rule.grantFor(caller);
                 Grant anywhere = new Grant(own.read(), own.write(), own.reveal(), own.approve(), Grant.ALL_BRANCHES);
                 byRule.put(rule, ask(anybody -> List.of(anywhere), WRITER));
             }
@@ -55,9 +58,48 @@ final class Decision {
     }
 
     private Allowed ask(AccessPolicy policy, Identity who) {
-        return new Access(root, () -> policy, same -> same)
-                .permit(who, Audit.NONE)
-                .allowed(branch, path);
+        return permit(policy, who).allowed(branch, path);
+    }
+
+    private Permit permit(AccessPolicy policy, Identity who) {
+        return new Access(root, () -> policy, same -> same).permit(who, Audit.NONE);
+    }
+
+    private Extent drivable(AccessPolicy policy, String reconciler) {
+        return permit(policy, caller).drivable(reconciler).extent(root.head(), path);
+    }
+
+    private Stream<String> reconcilers() {
+        return byRule.keySet().stream()
+                .flatMap(rule -> rule.grant().drive().keySet().stream())
+                .distinct()
+                .sorted();
+    }
+
+    /** Returns whether the caller may drive the place for any reconciler. */
+    boolean drives() {
+        return caller.ceiling() == Ceiling.ADMIN
+                || reconcilers().anyMatch(name -> drivable(file, name).hasPlace());
+    }
+
+    /** Returns the answer for {@code drive} and its reason, for each reconciler that has one. */
+    List<String> explainDrive() {
+        if (caller.ceiling() == Ceiling.ADMIN) {
+            return List.of("yes: admins need no rule");
+        }
+        List<String> answers = new ArrayList<>();
+        for (String name : reconcilers().toList()) {
+            List<Integer> lines = byRule.keySet().stream()
+                    .filter(rule -> drivable(who -> List.of(rule.grantFor(who)), name) != Extent.NONE)
+                    .map(Rule::line)
+                    .toList();
+            if (!lines.isEmpty()) {
+                Extent extent = drivable(file, name);
+                // The call of a target includes the nodes below it.
+                answers.add((extent.hasPlace() ? "yes" : words(extent)) + ": for " + name + " by " + named(lines));
+            }
+        }
+        return answers.isEmpty() ? List.of("no: no rule grants it") : answers;
     }
 
     /** Returns whether the caller has a right on the own fields of the node, or on everything in the container. */

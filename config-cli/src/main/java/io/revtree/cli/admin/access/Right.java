@@ -4,7 +4,7 @@ import io.revtree.Region.Extent;
 import io.revtree.service.access.Allowed;
 import java.util.Locale;
 
-/** The rights that a rule can give. */
+/** The rights that a rule can give, except {@code drive}, which also depends on a reconciler. */
 enum Right {
     READ,
     WRITE,

@@ -79,7 +79,8 @@ public final class PatternBinding {
         return null;
     }
 
-    private static boolean fits(PathPattern pattern, NodeType root) {
+    /** Returns whether a pattern can match a node, or a container without keys, below a root. */
+    public static boolean fits(PathPattern pattern, NodeType root) {
         try {
             var unused = Tree.types(root, pattern);
             return true;
