@@ -76,7 +76,7 @@ class FirstUseTest {
                     Repository repository = new TreeOpener(store, TreeSettings.standard()).load(null);
                     RootParts.of(repository, SpanSizes.STANDARD)
                             .ledgers()
-                            .register("push", "/adapters/*", "main", Message.class, RolloutPolicy.STORED);
+                            .register("push", "/adapters/*", "main", Message.class, RolloutPolicy.STORED, null);
                     repository.close();
                 },
                 root -> assertThat(root.reconcilers().status("push").paused()).isNull());

@@ -157,7 +157,8 @@ class AlertRulesTest {
 
     private void haltARollout() {
         Bridge.CORE
-                .register(worker, "push", "/adapters/*", "lab", Adapter.class, RolloutPolicy.STORED.withWaves("1"))
+                .register(
+                        worker, "push", "/adapters/*", "lab", Adapter.class, RolloutPolicy.STORED.withWaves("1"), null)
                 .edit(true, LedgerEdit::advanceRollouts);
         expect("reconciler_rollouts{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning");
 

@@ -209,7 +209,14 @@ final class Stage implements AutoCloseable {
     void beginRollout(String name, String pattern, String waves) {
         try (ConfigRoot root = open()) {
             Bridge.CORE
-                    .register(root, name, pattern, root.name(), Message.class, RolloutPolicy.STORED.withWaves(waves))
+                    .register(
+                            root,
+                            name,
+                            pattern,
+                            root.name(),
+                            Message.class,
+                            RolloutPolicy.STORED.withWaves(waves),
+                            null)
                     .edit(true, LedgerEdit::advanceRollouts);
         }
     }

@@ -14,6 +14,7 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.util.thread.Retries;
+import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Rollouts;
 import io.revtree.status.TargetStatus;
@@ -186,5 +187,9 @@ abstract class Campuses {
                 .as("the time of waiting for a condition")
                 .isLessThan(HANG);
         Retries.rest(TimeUnit.MILLISECONDS.toNanos(2));
+    }
+
+    static CallLimits withBackoff(Duration first, Duration max) {
+        return new CallLimits(1, max, first, max, 1, 1, false, false);
     }
 }

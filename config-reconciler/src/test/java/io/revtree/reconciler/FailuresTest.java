@@ -3,6 +3,7 @@ package io.revtree.reconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
+import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import java.io.IOException;
@@ -50,12 +51,11 @@ class FailuresTest extends Campuses {
 
     @Test
     void theBackoffDoublesUpToItsLimit() {
-        ReconcilerSettings.Backoff backoff =
-                new ReconcilerSettings.Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
+        CallLimits limits = Campuses.withBackoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
-        assertThat(backoff.after(1)).isBetween(Duration.ofMillis(800), Duration.ofSeconds(1));
-        assertThat(backoff.after(4)).isBetween(Duration.ofMillis(6_400), Duration.ofSeconds(8));
-        assertThat(backoff.after(Integer.MAX_VALUE)).isBetween(Duration.ofMinutes(4), Duration.ofMinutes(5));
+        assertThat(limits.backoffAfter(1)).isBetween(Duration.ofMillis(800), Duration.ofSeconds(1));
+        assertThat(limits.backoffAfter(4)).isBetween(Duration.ofMillis(6_400), Duration.ofSeconds(8));
+        assertThat(limits.backoffAfter(Integer.MAX_VALUE)).isBetween(Duration.ofMinutes(4), Duration.ofMinutes(5));
     }
 
     @Test

@@ -357,8 +357,8 @@ class MovedTargetsTest extends Campuses {
     @CsvSource({"true, APPLIED", "false, DUE"})
     void aSecondRemovalRepeatsTheAdditionsSinceTheFirstUnlessTheNodeWasAppliedBetween(boolean succeeds, State earlier) {
         running.close();
-        Ledger ledger =
-                ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED);
+        Ledger ledger = ((Ledgers) root.reconcilers())
+                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
         commit(root, "-m");
         end(ledger, begin(ledger, "m"), false);
         setVlan(root, "a", 1);
@@ -393,9 +393,9 @@ class MovedTargetsTest extends Campuses {
     @Test
     void aNodeThatReturnsToAQueuedRemovalWaitsForTheOtherRemovals() {
         running.close();
-        Ledger ledger =
-                ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED);
-        DueQueue queue = new DueQueue(1, ledger.clock(), HANG);
+        Ledger ledger = ((Ledgers) root.reconcilers())
+                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+        DueQueue queue = new DueQueue(1, ledger.clock(), Campuses.withBackoff(HANG, HANG));
         commit(root, "+a");
         ledger.edit(false, edit -> edit.begin(List.of(path("a")), HANG).forEach(edit::abandoned));
         commit(root, "-a");

@@ -34,7 +34,7 @@ class ProgressTest extends Campuses {
 
     private final ConfigRoot root = create(3);
     private final Ledgers ledgers = (Ledgers) root.reconcilers();
-    private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED);
+    private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
 
     @BeforeEach
     void applyAll() {

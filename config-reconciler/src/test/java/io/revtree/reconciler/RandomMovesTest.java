@@ -132,7 +132,7 @@ class RandomMovesTest extends Campuses {
             this.root = root;
             this.branch = root.branch(SERVED, "main");
             this.ledger = ((Ledgers) root.reconcilers())
-                    .register("push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves));
+                    .register("push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
             this.wipesOnMove = wipesOnMove;
         }
 

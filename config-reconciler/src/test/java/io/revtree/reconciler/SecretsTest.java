@@ -14,6 +14,7 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Port;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
+import io.revtree.reconciler.internal.engine.ErrorText;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.BlobId;
 import java.io.IOException;

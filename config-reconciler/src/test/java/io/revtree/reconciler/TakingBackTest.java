@@ -204,7 +204,7 @@ class TakingBackTest extends Campuses {
 
     private void assertThatNoCallCanBegin(ConfigRoot root) {
         var unused = ((Ledgers) root.reconcilers())
-                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED)
+                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null)
                 .edit(
                         false,
                         edit -> assertThat(edit.begin(List.of(path("s0")), HANG))

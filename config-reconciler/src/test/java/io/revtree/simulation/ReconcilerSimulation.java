@@ -126,7 +126,7 @@ final class ReconcilerSimulation {
         Faults none = new Faults(scheduler, trace, new CurrentRates(FaultRates.NONE), process);
         ConfigRoot root = open(process, new SimulatedStore(state, scheduler, none));
         var unused = ((Ledgers) root.reconcilers())
-                .register(NAME, Network.PATTERN, root.name(), LogicalDevice.class, RolloutPolicy.STORED);
+                .register(NAME, Network.PATTERN, root.name(), LogicalDevice.class, RolloutPolicy.STORED, null);
         List<Device> devices = Network.DEVICES.stream()
                 .map(path -> new Device(path, plan.fences(), plan.timeout().toNanos(), scheduler))
                 .toList();

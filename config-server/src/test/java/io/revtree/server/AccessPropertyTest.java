@@ -185,7 +185,14 @@ class AccessPropertyTest {
             return twin.send(ADMIN, request);
         }
         Bridge.CORE
-                .register(twin.root(), "staged", "/sites/*", "main", Message.class, RolloutPolicy.STORED.withWaves("1"))
+                .register(
+                        twin.root(),
+                        "staged",
+                        "/sites/*",
+                        "main",
+                        Message.class,
+                        RolloutPolicy.STORED.withWaves("1"),
+                        null)
                 .edit(true, LedgerEdit::advanceRollouts);
         Answer answer = twin.send(ADMIN, request);
         twin.root().reconcilers().forget("staged");

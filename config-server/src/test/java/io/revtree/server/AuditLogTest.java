@@ -120,7 +120,8 @@ class AuditLogTest {
                             "/devices/*",
                             "main",
                             Message.class,
-                            RolloutPolicy.STORED.withWaves("1"))
+                            RolloutPolicy.STORED.withWaves("1"),
+                            null)
                     .edit(true, LedgerEdit::advanceRollouts);
             GrpcClient ada = client.with("Authorization", admin);
 

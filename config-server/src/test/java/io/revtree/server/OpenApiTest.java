@@ -14,16 +14,23 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.server.http.HttpResponses;
 import io.revtree.server.http.Route;
+import io.revtree.server.http.SiteGuard;
 import io.revtree.server.login.AuditLog;
 import io.revtree.server.login.SessionStore;
 import io.revtree.server.login.Sessions;
+import io.revtree.server.resource.AgentResource;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
 import io.revtree.server.resource.StoreResource;
 import io.revtree.server.resource.WatchResource;
+import io.revtree.server.transport.BodyLimit;
+import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.service.Proposals;
+import io.revtree.service.agent.AgentService;
 import io.revtree.service.root.RootService;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import java.io.IOException;
@@ -179,7 +186,7 @@ class OpenApiTest {
                 "/devices/olt-01",
                 Device.newBuilder().setId("olt-01").setVlan(10).build());
         ((Ledgers) network.root.reconcilers())
-                .register("push", "/devices/*", "main", Device.class, RolloutPolicy.STORED.withWaves("1"))
+                .register("push", "/devices/*", "main", Device.class, RolloutPolicy.STORED.withWaves("1"), null)
                 .edit(true, LedgerEdit::advanceRollouts);
     }
 
@@ -205,10 +212,17 @@ class OpenApiTest {
                 new SessionStore(Bridge.CORE.sessions(root), InstantSource.system()),
                 token -> fail("no token is looked up"),
                 (record, content) -> null);
+        AuditLog audit = new AuditLog(false, event -> {});
+        RootService service = new RootService(root, false);
+        MemoryBudget memory = new MemoryBudget(1 << 20, 1, Server::new);
+        Limits limits = new Limits(new Server(), memory, new BodyLimit(1, 1));
         return new Routes(
-                new LoginResource(sessions, new AuditLog(false, event -> {})),
-                new WatchResource(new RootService(root, false), new io.revtree.server.watch.Watches()),
-                new StoreResource(null, new MemoryBudget(1 << 20, 1, Server::new)),
+                new LoginResource(sessions, audit),
+                new WatchResource(service, new io.revtree.server.watch.Watches()),
+                new AgentResource(
+                        new AgentService(root, service.codec()),
+                        new HttpResponses(new SiteGuard(Set.of(), Set.of()), limits, service, audit)),
+                new StoreResource(null, memory),
                 () -> "");
     }
 
@@ -280,13 +294,32 @@ class OpenApiTest {
 
     /** Opens the proposal that an example names, and returns the operation with the id of its change. */
     private Operation prepared(Operation operation) {
-        if (!operation.path.startsWith("/v1/proposals/")) {
+        if (operation.path.matches(".*/(call|report)")) {
+            return preparedForAgent(operation);
+        } else if (!operation.path.startsWith("/v1/proposals/")) {
             return operation;
         }
         Proposals proposals = new RootService(network.root, false).as("ben").proposals();
         long id = proposals.propose("lab", null, "Move olt-02", null).id();
         String change = String.valueOf(proposals.review(id, 0).change().changeId());
         return withExpectedChange(operation, change);
+    }
+
+    /** Gives the reconciler to the server, and a report the number of an open call. */
+    private Operation preparedForAgent(Operation operation) {
+        network.root.reconcilers().forget("push");
+        Reconciler.builder(network.root, "push", "/devices/*", Device.class).registerForAgents(List.of(), false);
+        if (operation.path.endsWith("/call")) {
+            return operation;
+        }
+        JsonObject call = ServedNetwork.json(network.send(
+                network.to("/v1/reconcilers/push/call?path=/devices/olt-01").POST(BodyPublishers.noBody())));
+        String withNumber =
+                operation.description.toString().replaceFirst("\"number\":\\d+", "\"number\":" + call.get("number"));
+        return new Operation(
+                operation.path,
+                operation.method,
+                JsonParser.parseString(withNumber).getAsJsonObject());
     }
 
     /** Adds the example that the document cannot have: the id of the change to approve. */

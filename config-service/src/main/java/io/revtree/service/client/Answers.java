@@ -136,7 +136,7 @@ record Answers(ReceivedSchemas schemas) {
     }
 
     private @Nullable Object value(Member member, Class<?> type, JsonElement value) {
-        if (type == boolean.class) {
+        if (type == boolean.class || type == Boolean.class) {
             return value.getAsBoolean();
         } else if (type == int.class) {
             return value.getAsInt();

@@ -239,7 +239,7 @@ public interface ReconcilerOperations {
         }
     }
 
-    /** Deletes the records of a reconciler. The answer is 409 while an instance is running. */
+    /** Deletes the records of a reconciler. The answer is 409 while an instance with a driver is running. */
     @Served(rpc = "ForgetReconciler", method = "DELETE", path = "/v1/reconcilers/{name}", role = ADMIN)
     record ForgetReconciler(@Bind(REQUIRED) String name) implements Operation<Operation.NoContent> {
         @Override

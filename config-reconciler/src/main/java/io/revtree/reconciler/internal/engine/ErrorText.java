@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Makes the texts of one call fit for the records and the log: bounded, and without the secrets that it was given. Thread-safe. */
 public final class ErrorText {
 
-    static final int CHARS_MAX = 2_000;
+    public static final int CHARS_MAX = 2_000;
 
     private static final int CAUSES_MAX = 5;
     private static final int BASE64_BITS = 6;

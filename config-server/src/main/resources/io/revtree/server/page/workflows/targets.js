@@ -55,13 +55,14 @@ export function retryButton(page, name, {path, state, error, held}) {
  * @param {string} name
  * @param {TargetStatus} target
  */
-function outlook(name, {state, next_try, held}) {
+function outlook(name, {state, next_try, held, not_fetched}) {
   const reconciler = status.reconcilers.find((one) => one.name === name);
   if (state === 'FAILED' || state === 'DRIFTED') return 'waits for a change or a retry';
   if (!reconciler?.instance) return 'waits for an instance';
   if (state === 'RUNNING') return 'a call is open';
   if (reconciler.paused) return 'waits for the end of the pause';
   if (held) return held;
+  if (not_fetched) return 'not fetched by its agent';
   return next_try && secondsUntil(next_try) > 0 ? html`next try in ${span(next_try)}` : 'waits for its call';
 }
 
