@@ -3,6 +3,7 @@ package io.revtree.server.login;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,12 @@ public final class ChangingFile<T> {
 
     /** Longest tick of a file system's clock. Two changes within one tick can leave the file with the same version. */
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /**
+     * A file up to this size is read at each look during the tick after a change. That would stall all requests for a larger one, which
+     * is read again only after the tick, so a second change that keeps its inode, size and times is noticed that late.
+     */
+    private static final long SMALL_BYTES_MAX = 64 << 10;
 
     private final Path path;
     private final String attributes;
@@ -63,7 +70,21 @@ public final class ChangingFile<T> {
      */
     public T get() throws IOException {
         Content<T> known = content;
-        return known != null && known.isSettled && known.version.equals(version()) ? known.value : read();
+        return known != null && isCurrent(known) ? known.value : readUnlessCurrent();
+    }
+
+    /** Many requests meet a change at once, and only the first has to read it. */
+    private synchronized T readUnlessCurrent() throws IOException {
+        Content<T> known = content;
+        return known != null && isCurrent(known) ? known.value : read();
+    }
+
+    private boolean isCurrent(Content<T> known) {
+        boolean isLarge = known.version instanceof Map<?, ?> stat
+                && stat.get("size") instanceof Long size
+                && size > SMALL_BYTES_MAX;
+        return (known.isSettled || (isLarge && nanos.getAsLong() - known.seenNanos <= TICK_NANOS))
+                && known.version.equals(version());
     }
 
     /** Reads the value, whether or not the file has changed. */
