@@ -25,7 +25,7 @@ public interface Credentials {
         if (refused != null && refused.contains(".") && !reason.isEmpty()) { // only the tokens of issuers have dots
             return "refuses the token: " + reason;
         }
-        return (refused == null ? "needs a token" : "does not know the token")
+        return (refused == null ? "needs a token" : "does not know the token, or it has expired")
                 + "; make one there with revtree token NAME --role write, and give it in REVTREE_TOKEN or with --token-file";
     }
 }

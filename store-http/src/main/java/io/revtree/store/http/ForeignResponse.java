@@ -47,7 +47,7 @@ final class ForeignResponse {
     private static String byServer(HttpResponse<InputStream> response) {
         if (response.statusCode() == 401) {
             return response.request().headers().firstValue("Authorization").isPresent()
-                    ? " does not know the token; " + MAKE_TOKEN
+                    ? " does not know the token, or it has expired; " + MAKE_TOKEN
                     : " needs a token; " + MAKE_TOKEN + ", and add ?token=${env:REVTREE_TOKEN} to the URL";
         }
         Matcher member = DETAIL.matcher(beginning(response));

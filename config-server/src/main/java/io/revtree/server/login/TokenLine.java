@@ -1,0 +1,78 @@
+package io.revtree.server.login;
+
+import io.revtree.server.Role;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One token in a token file. Immutable. A line has one of these forms:
+ *
+ * <pre>
+ * ROLE HASH NAME
+ * #revtree:expires TIME ROLE HASH NAME
+ * #revtree:old TIME SUCCESSOR ROLE HASH NAME
+ * </pre>
+ *
+ * <p>The last two are comments for release 0.3. It would refuse the whole file for an unknown role, and accept a certificate for the
+ * name in any line that it can parse.
+ *
+ * @param expiry the first moment at which the token is refused; null for never
+ * @param successor for the old token of a rotation, the hash of the new one; otherwise null
+ */
+public record TokenLine(
+        String name,
+        Role role,
+        String hash,
+        @Nullable Instant expiry,
+        @Nullable String successor) {
+
+    private static final String EXPIRES = "#revtree:expires ";
+    private static final String OLD = "#revtree:old ";
+
+    /**
+     * Parses a line; returns null for a comment or an empty one.
+     *
+     * @throws IllegalArgumentException if the line is malformed
+     */
+    static @Nullable TokenLine parse(String line) {
+        int at = line.startsWith(OLD) ? 3 : line.startsWith(EXPIRES) ? 2 : 0;
+        if (at == 0 && (line.isBlank() || line.startsWith("#"))) {
+            return null;
+        }
+        String[] parts = line.split(" ", at + 3);
+        try {
+            return new TokenLine(
+                    parts[at + 2],
+                    Role.valueOf(parts[at].toUpperCase(Locale.ROOT)),
+                    parts[at + 1],
+                    at == 0 ? null : Instant.parse(parts[1]),
+                    at == 3 ? parts[2] : null);
+        } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException | DateTimeException e) {
+            String start = at == 0 ? "" : at == 2 ? EXPIRES + "TIME " : OLD + "TIME HASH ";
+            throw new IllegalArgumentException("is not \"" + start + "ROLE HASH NAME\"", e);
+        }
+    }
+
+    String format() {
+        String start = expiry == null ? "" : isOld() ? OLD + expiry + " " + successor + " " : EXPIRES + expiry + " ";
+        return start + role.name().toLowerCase(Locale.ROOT) + " " + hash + " " + name;
+    }
+
+    /** Returns whether this is the old token of a rotation. */
+    public boolean isOld() {
+        return successor != null;
+    }
+
+    /** Returns whether the token has expired at a moment. */
+    public boolean isExpired(Instant now) {
+        return expiry != null && !now.isBefore(expiry);
+    }
+
+    /** Returns this as the old token of a rotation, which neither prolongs it nor leaves it a higher role than the new one. */
+    TokenLine succeededBy(TokenLine next, Instant end) {
+        return new TokenLine(
+                name, role.includes(next.role) ? next.role : role, hash, isExpired(end) ? expiry : end, next.hash);
+    }
+}
