@@ -64,10 +64,8 @@ final class BoundPolicy {
     }
 
     /** Compiles the targets of a caller. That takes microseconds, while a cache would take kilobytes for each agent. */
-    Region drivable(List<Grant> grants, String reconciler) {
-        return compiled(() -> patterns.region(grants.stream()
-                .flatMap(each -> each.drive().getOrDefault(reconciler, List.of()).stream())
-                .toList()));
+    Region drivable(List<String> granted) {
+        return compiled(() -> patterns.region(granted));
     }
 
     /** Returns the protections of a branch. */

@@ -127,7 +127,14 @@ public final class Permit {
      * compiles a region of some kilobytes, which a waiting request should not keep.
      */
     public Region drivable(String reconciler) {
-        return isAdmin() ? Region.ALL : policy == null ? Region.NONE : policy.drivable(grants, reconciler);
+        return isAdmin() ? Region.ALL : policy == null ? Region.NONE : policy.drivable(drivePatterns(reconciler));
+    }
+
+    /** Returns the patterns of the rules behind {@link #drivable}. */
+    public List<String> drivePatterns(String reconciler) {
+        return grants.stream()
+                .flatMap(each -> each.drive().getOrDefault(reconciler, List.of()).stream())
+                .toList();
     }
 
     /** Returns the protections of a branch. */

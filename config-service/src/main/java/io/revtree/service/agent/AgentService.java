@@ -5,7 +5,6 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
-import io.revtree.Region;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.internal.agent.AgentCall;
 import io.revtree.reconciler.internal.agent.AgentDispatcher;
@@ -52,8 +51,12 @@ public final class AgentService implements AutoCloseable {
     public Runnable await(
             Permit permit, CallRequest request, BooleanSupplier isPresent, Consumer<@Nullable Delivery> answer) {
         AgentDispatcher reconciler = reconciler(permit, request.reconciler());
-        ConfigPath targets = reconciler.spelled(request.path());
+
         DriveRights rights = rights(permit, request.reconciler(), reconciler);
+        ConfigPath asked = reconciler.spelled(request.path());
+        ConfigPath targets = WaitingAgent.isPattern(asked)
+                ? reconciler.spelled(rights.narrowed(asked).toString())
+                : asked;
         rights.require(targets);
         if (request.isLost() && WaitingAgent.isPattern(targets)) {
             throw RequestException.malformed(
@@ -64,9 +67,10 @@ public final class AgentService implements AutoCloseable {
         return reconciler.await(
                 new WaitingAgent(
                         targets,
-                        rights,
+                        WaitingAgent.isPattern(targets) ? rights.drives() : target -> true,
                         request.fallBack(),
-                        target -> isPresent.getAsBoolean() && current.get().drives(target),
+                        target -> isPresent.getAsBoolean()
+                                && current.get().drives().test(target),
                         call -> answer.accept(call == null ? null : new Delivery(reconciler, request, call, current))),
                 request.isLost());
     }
@@ -104,7 +108,7 @@ public final class AgentService implements AutoCloseable {
     }
 
     private AgentDispatcher reconciler(Permit permit, String name) {
-        if (permit.drivable(name) == Region.NONE) {
+        if (!permit.isAdmin() && permit.drivePatterns(name).isEmpty()) {
             throw permit.hasPolicy()
                     ? permit.refusal("drive any target of the reconciler " + name)
                     : RequestException.forbidden("only admins drive targets on a server without an access file; grant "

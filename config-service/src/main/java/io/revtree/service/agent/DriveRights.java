@@ -10,6 +10,8 @@ import io.revtree.reconciler.internal.agent.WaitingAgent;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
 import io.revtree.service.request.RequestException;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The meaning of the right {@code drive}: the calls of some targets, with their own secrets. Everything else in a call needs the usual rights,
@@ -19,13 +21,38 @@ import io.revtree.service.request.RequestException;
  */
 record DriveRights(Permit permit, String reconciler, ConfigSnapshot state) implements AgentRights {
 
-    @Override
-    public boolean drives(String target) {
-        try {
-            return permit.drivable(reconciler).extent(state, target).hasPlace();
-        } catch (ConfigException e) {
-            return false; // a target of a newer schema, which the agent's next request has
+    /** Returns the test of whether the caller may drive a target. It takes some kilobytes. */
+    Predicate<String> drives() {
+        Region drivable = permit.drivable(reconciler);
+        return target -> {
+            try {
+                return drivable.extent(state, target).hasPlace();
+            } catch (ConfigException e) {
+                return false; // a target of a newer schema, which the agent's next request has
+            }
+        };
+    }
+
+    /**
+     * Replaces the wildcards at which all patterns of the caller have one key. The hosts of a fleet may all ask for the same pattern, and
+     * must not each search all of its targets.
+     */
+    ConfigPath narrowed(ConfigPath targets) {
+        List<List<String>> granted = permit.drivePatterns(reconciler).stream()
+                .map(pattern -> ConfigPath.parse(pattern).segments().stream()
+                        .takeWhile(segment -> !segment.equals("**"))
+                        .toList())
+                .toList();
+        ConfigPath narrow = ConfigPath.ROOT;
+        for (String segment : targets.segments()) {
+            int at = narrow.segments().size();
+            List<String> keys = granted.stream()
+                    .map(each -> at < each.size() ? each.get(at) : "*")
+                    .distinct()
+                    .toList();
+            narrow = narrow.with(segment.equals("*") && keys.size() == 1 ? keys.get(0) : segment);
         }
+        return narrow;
     }
 
     /** Refuses a target that the caller may not drive, and a pattern below whose beginning it drives nothing. */
@@ -34,7 +61,7 @@ record DriveRights(Permit permit, String reconciler, ConfigSnapshot state) imple
                 ? permit.drivable(reconciler)
                                 .extent(state, WaitingAgent.beginning(targets).toString())
                         != Extent.NONE
-                : drives(targets.toString());
+                : drives().test(targets.toString());
         if (!isAllowed) {
             throw permit.refusal("drive " + targets + " for the reconciler " + reconciler);
         }

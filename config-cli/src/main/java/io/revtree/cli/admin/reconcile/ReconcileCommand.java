@@ -188,7 +188,7 @@ public final class ReconcileCommand extends ServiceCommand {
             waves.applyTo(builder, Map.of());
             builder.registerForAgents(reads, readsReferences);
         }
-        note("the servers run " + name + " on the branch " + branch + " from now on; start revtree agent " + name
+        note("the servers take up " + name + " on the branch " + branch + " within seconds; start revtree agent " + name
                 + " PATH for its targets");
     }
 

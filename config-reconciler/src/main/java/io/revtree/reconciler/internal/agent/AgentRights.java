@@ -1,9 +1,7 @@
 package io.revtree.reconciler.internal.agent;
 
-/** The rights of an agent's caller at one moment. The methods must be quick. Must be thread-safe. */
+/** The rights that an agent's caller needs for the input of a call. */
 public interface AgentRights {
-
-    boolean drives(String target);
 
     /** Throws unless the call for a target may have a node or a container, with everything below it. */
     void requireRead(String target, String path);

@@ -19,7 +19,7 @@ public final class WaitingAgent {
     /** The {@link #beginning}, which is empty for the root. */
     final String prefix;
 
-    private final AgentRights rights;
+    private final Predicate<String> mayDrive;
     private final Predicate<String> isPresent;
 
     /** Guarded by the {@link WaitingRoom}. */
@@ -27,18 +27,19 @@ public final class WaitingAgent {
 
     /**
      * @param targets a result of {@link AgentDispatcher#spelled}
+     * @param mayDrive selects among the targets of a pattern. It must be quick
      * @param fallBack the time after which the agent falls back; zero for never
      * @param isPresent returns whether its connection, its login and its right to a target still hold, just before a call is opened for it
      * @param answer gets the call, or null for none. It must be quick, and must not throw
      */
     public WaitingAgent(
             ConfigPath targets,
-            AgentRights rights,
+            Predicate<String> mayDrive,
             Duration fallBack,
             Predicate<String> isPresent,
             Consumer<@Nullable AgentCall> answer) {
         this.targets = targets;
-        this.rights = rights;
+        this.mayDrive = mayDrive;
         this.fallBack = fallBack;
         this.isPresent = isPresent;
         this.answer = answer;
@@ -69,6 +70,6 @@ public final class WaitingAgent {
         return IntStream.range(0, wanted.size())
                         .allMatch(
                                 i -> wanted.get(i).equals("*") || wanted.get(i).equals(given.get(i)))
-                && rights.drives(target);
+                && mayDrive.test(target);
     }
 }

@@ -1,5 +1,7 @@
 package io.revtree.reconciler.internal.agent;
 
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,8 +27,8 @@ final class WaitingRoom {
     }
 
     private final Map<String, Set<WaitingAgent>> byPrefix = new LinkedHashMap<>();
-    private final List<Lane> lanes =
-            Stream.generate(Lane::new).limit(Priority.values().length).toList();
+    private final Map<Priority, Lane> byPriority = new EnumMap<>(Priority.class);
+    private final Collection<Lane> lanes = byPriority.values();
 
     /** Adds an agent, or dismisses one that has left meanwhile. Returns whether there is a target for it. */
     synchronized boolean enter(WaitingAgent agent) {
@@ -66,7 +68,10 @@ final class WaitingRoom {
         Lane lane = lane(priority);
         lane.targets.add(target);
         for (int end = target.length(); end >= 0; end = target.lastIndexOf('/', end - 1)) {
-            lane.candidates.addAll(byPrefix.getOrDefault(target.substring(0, end), Set.of()));
+            String prefix = target.substring(0, end);
+            if (byPrefix.containsKey(prefix)) {
+                lane.newPrefixes.add(prefix);
+            }
         }
     }
 
@@ -79,12 +84,12 @@ final class WaitingRoom {
     }
 
     synchronized boolean mayHavePair(Priority priority) {
-        return !lane(priority).candidates.isEmpty();
+        return !withCandidates(priority).candidates.isEmpty();
     }
 
     /** Takes up to some agents out, each for another target. The targets stay on offer until the records have their calls. */
     synchronized Map<String, WaitingAgent> pair(Priority priority, int limit) {
-        Lane lane = lane(priority);
+        Lane lane = withCandidates(priority);
         Map<String, WaitingAgent> pairs = new LinkedHashMap<>();
         while (pairs.size() < limit && !lane.candidates.isEmpty()) {
             WaitingAgent agent = lane.candidates.iterator().next();
@@ -101,15 +106,24 @@ final class WaitingRoom {
         return pairs;
     }
 
-    @SuppressWarnings("EnumOrdinal") // the lanes are made from the same values
+    private Lane withCandidates(Priority priority) {
+        Lane lane = lane(priority);
+        lane.newPrefixes.forEach(prefix -> lane.candidates.addAll(byPrefix.getOrDefault(prefix, Set.of())));
+        lane.newPrefixes = new LinkedHashSet<>();
+        return lane;
+    }
+
     private Lane lane(Priority priority) {
-        return lanes.get(priority.ordinal());
+        return byPriority.computeIfAbsent(priority, first -> new Lane());
     }
 
     /** The targets of one priority, and the agents for which there may be one. */
     private static final class Lane {
         private final NavigableSet<String> targets = new TreeSet<>();
         private final Set<WaitingAgent> candidates = new LinkedHashSet<>();
+
+        /** The prefixes with new targets, whose agents are not among the candidates yet. */
+        private Set<String> newPrefixes = new LinkedHashSet<>();
 
         /** A search begins after this target, so that one which keeps changing does not starve the others of its agent. */
         private String last = "";
