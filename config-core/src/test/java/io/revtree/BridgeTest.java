@@ -43,6 +43,7 @@ class BridgeTest {
             "config-reconciler",
             Set.of(
                     "Agenda",
+                    "AgentAssignment",
                     "AgentEdit",
                     "AgentSettings",
                     "Assignment",

@@ -231,6 +231,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     RedisReach.goals(),
                     RedisReconcilers.goals(),
                     RedisWaves.goals(),
+                    RedisAgents.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     WRITERS.stream(),

@@ -63,6 +63,10 @@ final class ReconciledDepot implements AutoCloseable {
         return HexFormat.of().toHexDigits(index * 0x9E3779B97F4A7C15L);
     }
 
+    String url() {
+        return server.url();
+    }
+
     ConfigRoot writer() {
         return writer;
     }

@@ -30,6 +30,8 @@ enum Action {
     RESUME(2),
     /** Every fourth script has these steps at fixed places, since the first one changes how all later commits arrive. */
     ROLL_OUT(0),
+    /** Every eighth script begins with this step, which keeps half of the devices from moving. */
+    START_AGENTS(0),
     RESTORE_BACKUP(1),
     PRUNE(3),
     REKEY(3),

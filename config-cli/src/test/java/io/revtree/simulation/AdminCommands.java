@@ -97,7 +97,7 @@ final class AdminCommands {
         log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
         Values before = product.plain(branch);
         if (pauses) {
-            reconcilers.pause(PUSH, "admin");
+            reconcilers.list().forEach(each -> reconcilers.pause(each.name(), "admin")); // the hosts resume their own
         }
         try {
             Schema stored = product.root().at(branch).schema();

@@ -19,6 +19,8 @@ import io.revtree.reconciler.Reconciler;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.Audit;
+import io.revtree.service.access.Permit;
+import io.revtree.service.agent.AgentService;
 import io.revtree.service.root.RootService;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -53,6 +55,7 @@ final class Installation implements AutoCloseable {
     private RootService service;
     private Access access;
     private Reconciler reconciler;
+    private AgentService agents;
 
     Installation(Path keyFile, Clock clock, Driver<Message> driver) {
         this.clock = clock;
@@ -86,6 +89,7 @@ final class Installation implements AutoCloseable {
         service = new RootService(root, false);
         access = new Access(root, () -> User.POLICY, caller -> caller);
         reconciler = push().start(driver);
+        agents = new AgentService(root, service.codec());
     }
 
     void restartReconciler(UnaryOperator<Reconciler.Builder<Message>> options) {
@@ -105,7 +109,15 @@ final class Installation implements AutoCloseable {
     }
 
     TreeService as(User user) {
-        return service.as(access.permit(user.identity(), Audit.NONE));
+        return service.as(permit(user));
+    }
+
+    Permit permit(User user) {
+        return access.permit(user.identity(), Audit.NONE);
+    }
+
+    AgentService agents() {
+        return agents;
     }
 
     /** Returns the values of a revision as they are stored, with sealed secrets. */
@@ -212,6 +224,7 @@ final class Installation implements AutoCloseable {
 
     @Override
     public void close() {
+        agents.close();
         reconciler.close();
         root.close();
         store.close();

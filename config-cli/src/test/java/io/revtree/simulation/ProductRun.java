@@ -57,6 +57,7 @@ final class ProductRun {
     private final List<String> transcript;
     private final AddressedDevices devices;
     private final Installation product;
+    private final PullingHosts hosts;
     private final ServedHistory history;
     private final CheckedCalls calls;
     private final TreeCommands tree;
@@ -71,6 +72,7 @@ final class ProductRun {
         Instant start = Instant.parse("2030-01-01T00:00:00Z");
         product = new Installation(keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices);
         addDevicesAndBranches(product);
+        hosts = new PullingHosts(product, scheduler);
         history = new ServedHistory(product, devices);
         calls = new CheckedCalls(product, history, transcript);
         tree = new TreeCommands(product, history, calls);
@@ -122,6 +124,7 @@ final class ProductRun {
 
     private Result take(Step step) {
         Ending ending = attempt(step);
+        hosts.work();
         restUntilNextStep();
         history.check();
         devices.checkSecrets();
@@ -219,6 +222,10 @@ final class ProductRun {
             case DISCONNECT -> admin.disconnect(step);
             case RESUME -> admin.resume(step);
             case ROLL_OUT -> admin.rollOut(step);
+            case START_AGENTS -> {
+                calls.log(step, User.ADMIN, "revtree reconcile pull --read /profs --agents");
+                hosts.switchOn();
+            }
             case RESTORE_BACKUP -> admin.restoreBackup(step, () -> scheduler.rest(STEP_TIME.toNanos() / 10));
             case WAIT -> calls.log(step, User.ADMIN, "# time passes");
         }
@@ -248,6 +255,7 @@ final class ProductRun {
         Promise.APPLIED_IS_TRUE.check(pending.isEmpty(), "these targets are never applied:", pending);
         devices.checkSecrets();
         devices.checkEqual(product.plain(MAIN));
+        hosts.finish();
         product.checkSecrets();
     }
 

@@ -59,6 +59,7 @@ final class ProductSimulation {
                 .map(step -> seed % 4 == 0 && step.number() % 8 == 2
                         ? new Step(step.number(), Action.ROLL_OUT, step.seed())
                         : step)
+                .map(step -> seed % 8 == 3 && step.number() == 1 ? new Step(1, Action.START_AGENTS, 0) : step)
                 .toList();
     }
 

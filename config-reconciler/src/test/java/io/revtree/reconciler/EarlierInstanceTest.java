@@ -10,11 +10,12 @@ import io.revtree.EarlierLibrary;
 import io.revtree.status.Deadline;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A reconciler of release 0.3 is running when its waves are switched on. */
+/** A reconciler of release 0.3 meets waves and agents. */
 @Tag("ci")
 class EarlierInstanceTest extends Campuses {
 
@@ -50,6 +51,20 @@ class EarlierInstanceTest extends Campuses {
         setVlan(root, "s0", 3);
         arrived(root);
         assertThat(oldCalls).hasValueGreaterThan(2);
+    }
+
+    @Test
+    void itDoesNotDriveTheTargetsOfAgents() throws Exception {
+        ConfigRoot root = create(2);
+        push(root).registerForAgents(List.of(), false);
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.3"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+
+        earlier.pruneAndCollect(old, Duration.ZERO);
+
+        assertThatThrownBy(() -> start(earlier, old, new AtomicInteger())).hasMessageContaining("requires agents");
+        assertThat(root.reconcilers().status("push").notFetched()).isEqualTo(2);
+        assertThat(root.verify().faults()).isEmpty();
     }
 
     private Object start(EarlierLibrary earlier, Object root, AtomicInteger calls) throws ClassNotFoundException {

@@ -110,14 +110,7 @@ final class StagedFleet {
     void run(int switches, UnaryOperator<Reconciler.Builder<Switch>> options, Runnable steps)
             throws InterruptedException {
         scheduler.run(() -> {
-            Site.Builder site = Site.newBuilder().setName("a");
-            IntStream.range(0, switches).forEach(i -> site.addSwitches(node("s" + i, 1)));
-            root = builder(store(new SimulatedProcess("operator", scheduler, 0), new CurrentRates(FaultRates.NONE)))
-                    .create(Campus.newBuilder()
-                            .addSites(site)
-                            .addProfiles(Profile.newBuilder().setName("lab").setMtu(1400))
-                            .addProfiles(Profile.newBuilder().setName("office").setMtu(1500))
-                            .build());
+            create(switches);
             Reconciler first = push(root()).start(this::drive);
             callsIn(1);
             first.close();
@@ -130,6 +123,17 @@ final class StagedFleet {
             kill();
             root().close();
         });
+    }
+
+    void create(int switches) {
+        Site.Builder site = Site.newBuilder().setName("a");
+        IntStream.range(0, switches).forEach(i -> site.addSwitches(node("s" + i, 1)));
+        root = builder(store(new SimulatedProcess("operator", scheduler, 0), new CurrentRates(FaultRates.NONE)))
+                .create(Campus.newBuilder()
+                        .addSites(site)
+                        .addProfiles(Profile.newBuilder().setName("lab").setMtu(1400))
+                        .addProfiles(Profile.newBuilder().setName("office").setMtu(1500))
+                        .build());
     }
 
     private KvStore store(SimulatedProcess process, CurrentRates rates) {
@@ -161,19 +165,22 @@ final class StagedFleet {
     void restart(UnaryOperator<Reconciler.Builder<Switch>> options) {
         kill();
         settings = options;
+        instance = startProcess(own -> options.apply(push(own)).start(this::drive));
+    }
+
+    /** Opens the tree in a new process, which meets no fault before its program has started. */
+    SimulatedProcess startProcess(Consumer<ConfigRoot> program) {
         SimulatedProcess process =
                 new SimulatedProcess("instance", scheduler, scheduler.random().nextLong());
-        instance = process;
+
         FaultRates rates = faults.value;
         faults.value = FaultRates.NONE;
         KvStore store = store(process, faults);
-        Thread main = process.thread(
-                "main",
-                () -> options.apply(push(builder(store).load(Campus.getDefaultInstance())))
-                        .start(this::drive));
+        Thread main = process.thread("main", () -> program.accept(builder(store).load(Campus.getDefaultInstance())));
         main.start();
         SystemCalls.await(main, Long.MAX_VALUE);
         faults.value = rates;
+        return process;
     }
 
     private void drive(Target<Switch> target) throws IOException {

@@ -500,7 +500,7 @@ public final class RevtreeServer implements AutoCloseable {
 
         /**
          * Sets whether the server {@link ConfigRoot#keepDeadlines keeps the deadlines} of commits that other processes have made, and
-         * runs the reconcilers for agents. A server that cannot write to its store must not. Its root keeps those of its own commits in any case.
+         * runs the reconcilers for agents before one asks it. A server that cannot write to its store must not. Its root keeps those of its own commits in any case.
          *
          * @param keeps true by default
          * @return this builder
@@ -600,9 +600,7 @@ public final class RevtreeServer implements AutoCloseable {
             LoginResource login = new LoginResource(sessions, audit);
             HttpResponses responses = new HttpResponses(site, limits, service, audit);
             AgentService agents = new AgentService(root, service.codec());
-            if (!keepsDeadlines) {
-                agents.close();
-            }
+
             Routes routes = new Routes(
                     login,
                     new WatchResource(service, watches),

@@ -23,6 +23,7 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ class AccessPropertyTest {
     private final List<RequestLine> table = RequestLine.table();
     private final Set<RequestLine> neverSucceeded = new LinkedHashSet<>(table);
 
+    private final Set<DriveCheck.Verdict> unseenVerdicts = EnumSet.allOf(DriveCheck.Verdict.class);
     private final PrintStream errors = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
 
@@ -112,7 +114,9 @@ class AccessPropertyTest {
                 COLLEAGUE, tokens.add(COLLEAGUE, Role.WRITE),
                 ADMIN, tokens.add(ADMIN, Role.ADMIN));
 
-        for (int i = 0; i < SEEDS || (!neverSucceeded.isEmpty() && i < SEEDS + EXTRA_SEEDS_MAX); i++) {
+        for (int i = 0;
+                i < SEEDS || (!(neverSucceeded.isEmpty() && unseenVerdicts.isEmpty()) && i < SEEDS + EXTRA_SEEDS_MAX);
+                i++) {
             int seed = FIRST_SEED + i;
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
             RandomRules rules = RandomRules.of(random);
@@ -140,12 +144,14 @@ class AccessPropertyTest {
                         throw new AssertionError(request + "\n" + e.getMessage() + "\n" + log.toString(UTF_8), e);
                     }
                 }
+                unseenVerdicts.removeAll(DriveCheck.run(one, rules));
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ", " + rules + "\n" + e.getMessage(), e);
             }
         }
 
         assertThat(neverSucceeded).as("the lines of which no request succeeded").isEmpty();
+        assertThat(unseenVerdicts).isEmpty();
     }
 
     private void check(RequestLine line, RequestLine request, List<Twin> twins, RandomRules rules) {

@@ -8,6 +8,7 @@ import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -48,6 +49,12 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
             List<String> paths = random.nextInt(4) == 0 ? first.subList(0, 1) : patterns(random, 1, 2);
             protections.add(new Protection(pick(random, List.of("main", "main", "team/*")), paths, 1));
         }
+        Random own = new Random(grants.toString().hashCode());
+        List<String> driven = Stream.generate(() -> pattern(own, pick(own, DriveCheck.SWITCHES)))
+                .limit(2)
+                .toList();
+        grants.add(new Grant(
+                List.of(), List.of(), List.of(), List.of(), Grant.ALL_BRANCHES, Map.of("pull", driven, "push", ALL)));
         return new RandomRules(grants, protections);
     }
 
@@ -108,6 +115,10 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
 
     boolean mayReveal(String node) {
         return mayRead(node) && ofCaller.stream().anyMatch(grant -> matches(grant.reveal(), node));
+    }
+
+    boolean mayDrive(String reconciler, String node) {
+        return ofCaller.stream().anyMatch(grant -> matches(grant.drive().getOrDefault(reconciler, List.of()), node));
     }
 
     boolean mayApprove(String node) {

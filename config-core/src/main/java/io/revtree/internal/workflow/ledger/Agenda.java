@@ -148,6 +148,12 @@ public final class Agenda {
         return AgentSettings.of(records.header().getAgents());
     }
 
+    /** Returns how many calls of agents, at any server, count for the rate since an earlier agenda. */
+    public long ratedSince(Agenda earlier) {
+        return Math.max(
+                0, records.header().getRated() - earlier.records.header().getRated());
+    }
+
     public boolean isPaused() {
         return records.header().getPause() != Header.Pause.NONE;
     }

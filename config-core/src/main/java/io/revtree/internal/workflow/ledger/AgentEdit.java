@@ -27,9 +27,6 @@ public final class AgentEdit {
     private static final String FELL_BACK =
             "the agent reached no server after this call, and fell back to its last acknowledged state";
 
-    /** @param isRollback whether the call only brings a rollback, from which no agent falls back */
-    public record Begun(Assignment call, boolean isRollback) {}
-
     private final LedgerEdit edit;
     private final Records records;
     private final HeadComparison comparison;
@@ -53,7 +50,7 @@ public final class AgentEdit {
      *
      * @param fallBacks returns the time after which the agent of a target falls back; zero for never
      */
-    public List<Begun> begin(Collection<String> paths, Function<String, Duration> fallBacks) {
+    public List<AgentAssignment> begin(Collection<String> paths, Function<String, Duration> fallBacks) {
         List<String> free = paths.stream()
                 .filter(path -> !row(path).hasOpen())
                 .limit(Math.max(
@@ -63,8 +60,11 @@ public final class AgentEdit {
         Fetched state = Fetched.newBuilder()
                 .setCommit(RecordIds.bytes(edit.head().commit().id()))
                 .setBirth(edit.head().birth())
+                .addAllRead(settings.reads())
+                .setRefs(settings.readsReferences())
+                .setSealed(settings.isSealed())
                 .build();
-        List<Begun> begun = new ArrayList<>();
+        List<AgentAssignment> begun = new ArrayList<>();
         for (Assignment call : edit.begin(free, timeout)) {
             Pending old = row(call.path());
             boolean isRollback = comparison.isRollback(old);
@@ -74,7 +74,8 @@ public final class AgentEdit {
                     .setFetched(state)
                     .setTimeoutMillis(timeout.plus(fallBack).toMillis());
             records.putPending(call.path(), row);
-            begun.add(new Begun(call, isRollback));
+            records.header().setRated(records.header().getRated() + (Records.isUrgent(old) ? 0 : 1));
+            begun.add(new AgentAssignment(call, settings, isRollback));
         }
         return begun;
     }

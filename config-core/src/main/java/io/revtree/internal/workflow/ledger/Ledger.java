@@ -18,6 +18,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Holds;
@@ -264,22 +265,25 @@ public final class Ledger {
     }
 
     /** Returns the input of an agent's call once more, without its reads; null if the call is not open, or its commit is gone. */
-    public @Nullable Assignment readFetched(String path, long number) {
-        return side.<@Nullable Assignment>read(records -> {
+    public @Nullable AgentAssignment readFetched(String path, long number) {
+        return side.<@Nullable AgentAssignment>read(records -> {
             Pending row = records == null ? null : records.pending(path);
-            CommitState state =
-                    row == null || !row.getOpen().hasFetched() || row.getOpen().getNumber() != number
-                            ? null
-                            : stateOf(row.getOpen().getFetched());
-            return records == null || row == null || state == null
+            if (records == null
+                    || row == null
+                    || !row.getOpen().hasFetched()
+                    || row.getOpen().getNumber() != number) {
+                return null;
+            }
+            Fetched fetched = row.getOpen().getFetched();
+            CommitState state = stateOf(fetched);
+            var attempt = new Assignment.Attempt(number, row.getAttempts(), false);
+            CallLimits limits = AgentSettings.of(records.header().getAgents()).limits();
+            return state == null
                     ? null
-                    : new Assignment(
-                            this,
-                            state,
-                            path,
-                            records.result(path),
-                            row,
-                            new Assignment.Attempt(number, row.getAttempts(), false));
+                    : new AgentAssignment(
+                            new Assignment(this, state, path, records.result(path), row, attempt),
+                            new AgentSettings(fetched.getReadList(), fetched.getRefs(), fetched.getSealed(), limits),
+                            false);
         });
     }
 

@@ -134,8 +134,8 @@ final class RolloutEdit {
                 Stage.Builder stage = row.getStage().toBuilder().clearAwaited();
                 if (records.hasAgents() && !stage.getCalled()) {
                     // With an error, an absent agent goes last in later roll-outs, as a dead device does.
-                    String error =
-                            "no agent has fetched the call within " + RolloutReport.time(policy.getWaveTimeout());
+                    String error = "no agent has fetched the call within " + RolloutReport.time(policy.getWaveTimeout())
+                            + "; start it, or go on without it with revtree rollout NAME now PATH";
                     records.putPending(
                             Records.path(row),
                             row.toBuilder().setStage(stage.setUnfetched(true)).setError(error));

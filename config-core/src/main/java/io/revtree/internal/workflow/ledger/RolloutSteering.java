@@ -77,10 +77,15 @@ final class RolloutSteering {
         Holds holds = edit.holds();
         for (String target : edit.records().targetsAt(place, "", true, Long.MAX_VALUE)) {
             Pending row = Objects.requireNonNull(edit.records().pending(target));
-            if (row.hasOpen() || holds.of(row) != null || place.equals("/")) {
+            // The target of an absent agent leaves its wave, so that another one proves the change.
+            boolean waits = holds.of(row) != null
+                    || (edit.records().hasAgents()
+                            && row.getStage().getRollout() > 0
+                            && !row.getStage().getCalled());
+            if (row.hasOpen() || waits || place.equals("/")) {
                 edit.stages().exempt(target); // the end of a running call or of the window must not hold it again
             }
-            if (holds.of(row) != null) {
+            if (waits) {
                 dueSince.put(target, row.getSince());
             }
         }

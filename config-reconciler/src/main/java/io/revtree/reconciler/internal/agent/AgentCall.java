@@ -7,6 +7,7 @@ import io.revtree.CommitId;
 import io.revtree.ConfigException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.ledger.AgentAssignment;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Read;
 import io.revtree.reconciler.internal.engine.AssignedTarget;
@@ -28,10 +29,10 @@ public final class AgentCall {
     private final ErrorText errors = new ErrorText();
     private final Set<String> revealed = new LinkedHashSet<>();
 
-    AgentCall(Assignment assignment, AgentSettings settings, boolean isRollback) {
-        this.assignment = assignment;
-        this.settings = settings;
-        this.isRollback = isRollback;
+    AgentCall(AgentAssignment given) {
+        this.assignment = given.call();
+        this.settings = given.settings();
+        this.isRollback = given.isRollback();
     }
 
     public String path() {

@@ -2,11 +2,14 @@ package io.revtree.reconciler.internal.agent;
 
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallEnding;
 import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.ledger.Agenda;
+import io.revtree.internal.workflow.ledger.AgentAssignment;
 import io.revtree.internal.workflow.ledger.AgentEdit;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
@@ -88,6 +91,11 @@ public final class AgentDispatcher implements Dispatcher {
      * @return an action that ends the wait
      */
     public Runnable await(WaitingAgent agent, boolean hasLostState) {
+        if (engine.problem() != null) { // its text is not for every agent
+            throw new ReconcilerException(
+                    FaultKind.TRY_AGAIN,
+                    "the reconciler " + ledger.name() + " cannot work at this server, whose log has the reason");
+        }
         if (hasLostState) {
             var unused = submit(
                     edit -> { // after a failure, the agent's next wait says it again
@@ -136,8 +144,8 @@ public final class AgentDispatcher implements Dispatcher {
     }
 
     private @Nullable AgentCall readCall(String path, long number) {
-        Assignment fetched = ledger.readFetched(path, number);
-        return fetched == null ? null : new AgentCall(fetched, settings, false);
+        AgentAssignment fetched = ledger.readFetched(path, number);
+        return fetched == null ? null : new AgentCall(fetched);
     }
 
     private static Predicate<AgentEdit> end(
@@ -249,10 +257,13 @@ public final class AgentDispatcher implements Dispatcher {
 
         @Override
         public void beginCalls(LedgerEdit edit, boolean holdsLease) {
-            AgentEdit steps = edit.agents();
-            begun = steps.begin(agents.keySet(), path -> Objects.requireNonNull(agents.get(path)).fallBack).stream()
-                    .map(each -> new AgentCall(each.call(), steps.settings(), each.isRollback()))
-                    .toList();
+            begun =
+                    edit
+                            .agents()
+                            .begin(agents.keySet(), path -> Objects.requireNonNull(agents.get(path)).fallBack)
+                            .stream()
+                            .map(AgentCall::new)
+                            .toList();
         }
 
         @Override

@@ -93,9 +93,7 @@ public final class AgentReconcilers implements AutoCloseable {
     }
 
     static ReconcilerException stopped() {
-        return new ReconcilerException(
-                FaultKind.TRY_AGAIN,
-                "this server is stopping or read-only, and serves no agents; try again, or ask another one");
+        return new ReconcilerException(FaultKind.TRY_AGAIN, "the server is stopping; try again");
     }
 
     /** Dismisses all agents, and releases the leases. Open calls stay open, since any server takes their reports. */

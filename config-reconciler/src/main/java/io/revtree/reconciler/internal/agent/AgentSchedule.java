@@ -59,6 +59,7 @@ final class AgentSchedule {
             limits = agenda.agentSettings().limits();
             rate = new RateLimit(limits.callsPerSecond());
         }
+        rate.take(earlier == null ? 0 : agenda.ratedSince(earlier));
         agenda.changesSince(earlier, this::set);
         known = agenda;
     }
@@ -79,7 +80,7 @@ final class AgentSchedule {
         if (entry.openNumber() != 0) {
             open.put(path, entry);
             ends.add(path, elapsed() + entry.openTimeout().toNanos());
-            rate.take(entry.isUrgent() ? 0 : 1);
+
         } else if (nextTry != null) {
             resting.put(path, priority(entry));
             ends.add(

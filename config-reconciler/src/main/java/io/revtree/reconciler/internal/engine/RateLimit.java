@@ -27,11 +27,12 @@ public final class RateLimit {
         double gained = (now - filledNanos) / NANOS_PER_SECOND * perSecond;
         permits = Math.min(permits + gained, Math.max(1, perSecond * SAVED_SECONDS));
         filledNanos = now;
-        return (int) permits;
+        return Math.max(0, (int) permits);
     }
 
-    public void take(int calls) {
-        permits -= calls;
+    public void take(long calls) {
+        int unused = available(); // or the idle time before these calls would pay for them
+        permits -= (double) calls;
     }
 
     public long nanosToNext() {
