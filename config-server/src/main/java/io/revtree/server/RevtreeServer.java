@@ -561,6 +561,7 @@ public final class RevtreeServer implements AutoCloseable {
             http.setSendServerVersion(false);
             // Paths are taken as they were sent, and Revtree's own rules decide what is valid.
             http.setUriCompliance(UriCompliance.UNSAFE);
+            http.setHeaderCacheSize(0); // it would take 100 KB for each connection with a second request
             http.setRequestHeaderSize(HEADER_BYTES_MAX);
             http.setMaxResponseHeaderSize(HEADER_BYTES_MAX);
             if (isBehindProxy) {

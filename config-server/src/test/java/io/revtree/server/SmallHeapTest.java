@@ -244,4 +244,22 @@ class SmallHeapTest {
             assertThat(atOnce(Collections.nCopies(8, write))).containsOnly("written");
         }
     }
+
+    @Test
+    void threeThousandConnectionsThatAreUsedAgainFit() throws IOException {
+        List<RawConnection> agents = new ArrayList<>();
+        try {
+            for (int i = 0; i < 3_000; i++) {
+                agents.add(new RawConnection(uri));
+                for (int request = 0; request < 2; request++) {
+                    assertThat(agents.get(i).request("GET /livez").readTo("ok\n"))
+                            .contains("200");
+                }
+            }
+        } finally {
+            for (RawConnection agent : agents) {
+                agent.close();
+            }
+        }
+    }
 }
