@@ -12,6 +12,7 @@ import io.revtree.server.http.SiteGuard;
 import io.revtree.server.login.Admissions;
 import io.revtree.server.oidc.CodeFlow;
 import io.revtree.server.page.PageResource;
+import io.revtree.server.resource.AgentResource;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
 import io.revtree.server.resource.StoreResource;
@@ -20,6 +21,7 @@ import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.PathPrefix;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.ReplyRoom;
+import io.revtree.server.transport.RequestLimit;
 import java.io.IOException;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -146,7 +148,8 @@ final class HttpApi extends Handler.Abstract {
         } else if (READS.contains(call.method())) {
             limits.reads().run(work, refuse);
         } else {
-            call.receive(() -> limits.writes().run(work, refuse));
+            RequestLimit places = route.path().equals(AgentResource.CALL) ? limits.arrivingAgents() : limits.writes();
+            call.receive(() -> places.run(work, refuse));
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -72,7 +73,9 @@ public final class AgentResource {
         if (wait.toSeconds() < 1 || wait.compareTo(WAIT_MAX) > 0) {
             throw HttpFault.badRequest("the parameter wait is from 1s to 5m");
         }
-        return (response, callback) -> new LateResponse(call, response, callback).await(request, wait);
+        // After a shared change, the waits of a fleet would otherwise keep ending together.
+        Duration shortened = wait.minusMillis(ThreadLocalRandom.current().nextLong(wait.toMillis() / 5));
+        return (response, callback) -> new LateResponse(call, response, callback).await(request, shortened);
     }
 
     Answer.Direct report(HttpCall call) {

@@ -12,6 +12,7 @@ public final class Limits {
     private static final int READS_MAX = 100;
     private static final int WRITES_MAX = 50;
     private static final int STORE_CALLS_MAX = 70;
+    private static final int ARRIVING_AGENTS_MAX = 8;
 
     private static final int LONG_REPLIES_MAX = 50;
     private static final long WAIT_MILLIS_MAX = 10_000;
@@ -21,6 +22,7 @@ public final class Limits {
     private final RequestLimit reads;
     private final RequestLimit writes;
     private final RequestLimit storeCalls;
+    private final RequestLimit arrivingAgents;
     private final Semaphore longReplies = new Semaphore(LONG_REPLIES_MAX);
     private final Semaphore discarding = UnreadBody.permits();
 
@@ -30,6 +32,7 @@ public final class Limits {
         this.body = body.atMost(memory.bodyBytesMax());
         this.reads = new RequestLimit(READS_MAX, WAIT_MILLIS_MAX, () -> server);
         this.writes = new RequestLimit(WRITES_MAX, WAIT_MILLIS_MAX, () -> server);
+        this.arrivingAgents = new RequestLimit(ARRIVING_AGENTS_MAX, WAIT_MILLIS_MAX, () -> server);
         this.storeCalls = new RequestLimit(STORE_CALLS_MAX, WAIT_MILLIS_MAX, () -> server);
     }
 
@@ -54,6 +57,11 @@ public final class Limits {
     /** Returns the places for calls of the store itself. */
     public RequestLimit storeCalls() {
         return storeCalls;
+    }
+
+    /** Returns the places for agents until they wait, so that a fleet which returns at once displaces no commit. */
+    public RequestLimit arrivingAgents() {
+        return arrivingAgents;
     }
 
     /** Returns new room for the response to a request. */

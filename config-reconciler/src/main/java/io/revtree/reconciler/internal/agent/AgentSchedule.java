@@ -55,11 +55,12 @@ final class AgentSchedule {
             room.withdrawAll();
             ends.ascending().toList().forEach(each -> set(each.path(), null));
         }
+        rate.take(earlier == null ? 0 : agenda.ratedSince(earlier));
         if (!agenda.agentSettings().limits().equals(limits)) {
             limits = agenda.agentSettings().limits();
             rate = new RateLimit(limits.callsPerSecond());
         }
-        rate.take(earlier == null ? 0 : agenda.ratedSince(earlier));
+
         agenda.changesSince(earlier, this::set);
         known = agenda;
     }
