@@ -155,7 +155,7 @@ final class HttpApi extends Handler.Abstract {
 
     private void answer(Route route, HttpCall call, Response response, Callback callback) {
         try {
-            call.reserve(costs.ofJson(call));
+            call.reserve(AgentResource.has(route) ? BodyCosts.ofPlainJson(call) : costs.ofJson(call));
             Answer answer = route.handler().apply(call);
             if (answer instanceof Reply reply) {
                 responses.send(reply, call.request(), response, callback);

@@ -82,6 +82,8 @@ class OperationTableTest {
             DELETE /v1/login          none: a session is a cookie
             GET /v1/openapi.json      none: gRPC has reflection
             POST /v1/store/*          none: it is the protocol of store-http
+            POST /v1/reconcilers/{name}/call    none: agents speak HTTP
+            POST /v1/reconcilers/{name}/report  none: agents speak HTTP
             GET /metrics              none: Prometheus reads HTTP
             """;
 
@@ -231,7 +233,10 @@ class OperationTableTest {
         } else {
             assertThat(value.getJavaType().name())
                     .as(name)
-                    .isEqualToIgnoringCase(type.isPrimitive() || type == Long.class ? type.getSimpleName() : "string");
+                    .isEqualToIgnoringCase(
+                            type.isPrimitive() || type == Long.class || type == Boolean.class
+                                    ? type.getSimpleName()
+                                    : "string");
         }
     }
 }

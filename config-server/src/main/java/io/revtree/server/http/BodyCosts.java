@@ -38,6 +38,11 @@ public record BodyCosts(long workBytesMax) {
         return nodes.addedTo(cost, mayPatch ? EditedNodes.PER_PATCHED_BYTE : EditedNodes.PER_EDITED_BYTE, workBytesMax);
     }
 
+    /** Returns the estimate for JSON that edits no node, without a look at the tree. */
+    public static long ofPlainJson(HttpCall call) {
+        return JsonCost.of(call.received(), null);
+    }
+
     private static long ofJson(byte[] body, TreeState head, String path, boolean hasField) {
         long worst = JsonCost.of(body, null);
         if (worst <= EditedNodes.ROUGH_BYTES_MAX || hasField) { // a field path can lead into free JSON

@@ -9,6 +9,7 @@ import io.revtree.server.http.HttpResponses;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Reply;
+import io.revtree.server.http.Route;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.ReplyRoom;
@@ -57,6 +58,10 @@ public final class AgentResource {
         this.responses = responses;
         this.limits = responses.limits();
         this.places = new Semaphore(limits.memory().requestsMax() / 2);
+    }
+
+    public static boolean has(Route route) {
+        return route.path().equals(CALL) || route.path().equals(REPORT);
     }
 
     Answer.Direct await(HttpCall call) {

@@ -183,7 +183,9 @@ function card(page, reconciler, pending, after) {
       instance
         ? nothing
         : html`<p class="warning grave">
-            No instance is running${last_seen ? html`; the last one was seen ${span(last_seen)} ago` : nothing}. Start ${reconciler.not_fetched === undefined ? 'one' : 'a server'}, or delete the records with <code>revtree reconcile --forget ${name}</code>.
+            No instance is running${last_seen ? html`; the last one was seen ${span(last_seen)} ago` : nothing}. Start
+            ${reconciler.not_fetched === undefined ? 'one' : 'a server'}, or delete the records with
+            <code>revtree reconcile --forget ${name}</code>.
           </p>`
     }
     ${problem ? html`<p class="warning grave">${problem}</p>` : nothing}
@@ -192,7 +194,7 @@ function card(page, reconciler, pending, after) {
     <p class="summary counts">
       ${meter(reconciler.applied, reconciler.targets)}
       <span><b>${number(reconciler.applied)}</b> of ${number(reconciler.targets)} applied</span>
-${reconciler.not_fetched ? html`<span><b>${number(reconciler.not_fetched)}</b> not fetched</span>` : nothing}
+      ${reconciler.not_fetched ? html`<span><b>${number(reconciler.not_fetched)}</b> not fetched</span>` : nothing}
       ${problem ? nothing : tally(reconciler)}
       ${oldest_due ? html`<span class="facts">the oldest is due for ${span(oldest_due)}</span>` : nothing}
     </p>
