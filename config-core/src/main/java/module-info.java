@@ -39,6 +39,7 @@ module io.revtree {
             io.revtree.server,
             io.revtree.service;
     exports io.revtree.internal.util.memory to
+            io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service;
     exports io.revtree.internal.util.thread to

@@ -253,4 +253,54 @@ class AgentCallsTest {
             tree.root().move("/profiles/lab", "/profiles/test");
         });
     }
+
+    @Test
+    void aCallWithAnUnsentChangeBeforeARollbackMayFallBack() throws InterruptedException {
+        fleet.run(1, push -> push, () -> {
+            tree.commitWithin(3, null, edits -> edits.setField(OFFICE, "mtu", 1600));
+            fleet.apply(0, "s0");
+            tree.setVlan("s0", 2);
+            fleet.rest(6);
+            assertThat(fleet.fetch(0, "s0").is("rollback")).isFalse();
+        });
+    }
+
+    @Test
+    void twoRollbacksInOneCallAreARollbackAlsoInItsRetry() throws InterruptedException {
+        fleet.run(1, push -> push, () -> {
+            tree.commitWithin(3, null, edits -> edits.setField(OFFICE, "mtu", 1600));
+            tree.commitWithin(4, null, edits -> edits.setField(path("s0"), "vlan", 2));
+            fleet.apply(0, "s0");
+            fleet.rest(7);
+            fleet.report(0, fleet.fetch(0, "s0"), 1);
+            fleet.rest(4);
+            assertThat(fleet.fetch(0, "s0").is("rollback")).isTrue();
+        });
+    }
+
+    @Test
+    void aFallBackHoldsAfterAStaleReport() throws InterruptedException {
+        fleet.run(1, push -> push, () -> {
+            tree.setMtu(1600);
+            FetchedCall stale = fleet.apply(0, "s0");
+            tree.setMtu(1700);
+            FetchedCall call = fleet.fetch(0, "s0");
+            assertThat(fleet.report(0, stale, 1)).isFalse();
+            fleet.report(0, call, null);
+            assertThat(tree.status("s0").state()).isEqualTo(State.FAILED);
+        });
+    }
+
+    @Test
+    void aFallBackTakesItsCommitBackWhileItsCallIsRepeated() throws InterruptedException {
+        fleet.run(1, push -> push, () -> {
+            tree.commitWithin(600, PUSH, edits -> edits.setField(OFFICE, "mtu", 1600));
+            FetchedCall call = fleet.fetch(0, "s0");
+            fleet.rest(CALL_SECONDS + 4);
+            fleet.fetch(1, "s0");
+            assertThat(fleet.report(0, call, null)).isTrue();
+            fleet.rest(3);
+            assertThat(tree.root().confirmations().unconfirmed()).isEmpty();
+        });
+    }
 }

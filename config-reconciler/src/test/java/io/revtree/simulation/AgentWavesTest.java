@@ -10,6 +10,7 @@ import io.revtree.reconciler.Reconciler;
 import io.revtree.simulation.ServedFleet.FetchedCall;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Roll-outs through agents, in simulated time. Server 0 holds the lease. */
@@ -53,7 +54,7 @@ class AgentWavesTest {
             tree.setMtu(1600);
             fleet.report(1, fleet.apply(0, "s0"), null);
             assertThat(fleet.poll(0, "s1")).isNull();
-            assertThat(tree.rollouts().halted()).contains("1 target failed");
+            assertThat(tree.rollouts().halted()).contains("has fallen back");
 
             tree.setMtu(1700);
             fleet.apply(0, "s0");
@@ -116,6 +117,42 @@ class AgentWavesTest {
             assertThat(fleet.await(1, "s0", 2, 0, true)).isNull();
             tree.setTime("2026-01-01T02:00:00Z");
             assertThat(fleet.poll(1, "s0")).isNotNull();
+        });
+    }
+
+    @Test
+    void agentsThatWereAllAbsentKeepTheirWaves() throws InterruptedException {
+        fleet.run(4, AgentWavesTest::inWaves, () -> {
+            tree.setMtu(1600);
+            fleet.apply(0, "s0");
+            fleet.rest(22);
+            tree.root()
+                    .transactVoid(edits ->
+                            Stream.of("s1", "s2", "s3").forEach(name -> edits.setField(path(name), "vlan", 2)));
+            fleet.rest(1);
+            fleet.report(0, fleet.fetch(0, "*"), 65);
+            assertThat(fleet.poll(0, "*")).isNull();
+        });
+    }
+
+    @Test
+    void theEditOfOneKnownAbsentAgentBlocksNothing() throws InterruptedException {
+        fleet.run(2, AgentWavesTest::inWaves, () -> {
+            tree.setVlan("s0", 2);
+            fleet.rest(22);
+            tree.setVlan("s0", 3);
+            fleet.rest(1);
+            tree.setVlan("s1", 3);
+            assertThat(fleet.poll(0, "s1")).isNotNull();
+        });
+    }
+
+    @Test
+    void noToleranceCoversTheFallBackOfTheOnlyCanary() throws InterruptedException {
+        fleet.run(3, push -> inWaves(push).tolerate(1), () -> {
+            tree.setMtu(1600);
+            fleet.report(1, fleet.apply(0, "s0"), null);
+            assertThat(fleet.poll(0, "s1")).isNull();
         });
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.Schema;
@@ -15,6 +16,8 @@ import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
 import io.revtree.status.TargetStatus;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,6 +166,33 @@ class AgentsOverHttpTest {
         report(call, "'exit_code':1,'output':'neighbourly'");
 
         assertThat(status().error()).startsWith("exit code 1").doesNotContain("neighbourly");
+    }
+
+    @Test
+    void aServerWithoutTheMemoryForACallSaysSoAndDropsNoSuccess() throws IOException {
+        network.root
+                .with(CommitOptions.standard().ignoreRules())
+                .setField("/devices/onu", "model", "x".repeat(2 << 20));
+        try (RevtreeServer small = RevtreeServer.builder(network.root)
+                .tokens(tokens)
+                .access(policy)
+                .memory(4 << 20, 1)
+                .stopIdleMillis(1)
+                .start()) {
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder().header("Authorization", login).header("Content-Type", "application/json");
+            assertThat(network.send(request.uri(small.uri().resolve(CALL + "/devices/onu"))
+                                    .POST(BodyPublishers.noBody()))
+                            .body())
+                    .contains("/devices/onu: the call is too large");
+
+            HttpResponse<String> call = call("/devices/onu");
+            String success = "{\"path\":\"/devices/onu\",\"exit_code\":0,\"number\":"
+                    + json(call).get("number") + "}";
+            request.uri(small.uri().resolve("/v1/reconcilers/web/report")).POST(BodyPublishers.ofString(success));
+            assertThat(network.send(request).statusCode()).isEqualTo(413);
+            assertThat(report(call, "'exit_code':0")).isEqualTo(204);
+        }
     }
 
     @Test

@@ -85,6 +85,7 @@ public final class AgentResource {
 
     Answer.Direct report(HttpCall call) {
         call.parameters().refuseOthers();
+        ReplyRoom.neverRefuse(call.request());
         CallReport report = report(name(call), JsonBody.read(call, Reply.JSON, Map.of()));
         return (response, callback) ->
                 new LateResponse(call, response, callback).acknowledge(agents.report(call.permit(), report));

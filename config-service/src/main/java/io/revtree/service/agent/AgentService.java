@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
+import io.revtree.LimitExceededException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.internal.agent.AgentCall;
@@ -148,7 +149,16 @@ public final class AgentService implements AutoCloseable {
         public JsonObject input() {
             checkReads(request, call.hasReads());
             DriveRights present = rights.get();
-            JsonObject input = call.input(codec, present);
+            JsonObject input;
+            try {
+                input = call.input(codec, present);
+            } catch (LimitExceededException e) {
+                throw "/".equals(e.path())
+                        ? new LimitExceededException(
+                                call.path(),
+                                "the call is too large for the server's heap; raise that with java -Xmx, or use smaller targets and reads")
+                        : e;
+            }
             call.revealed()
                     .forEach(path -> present.permit()
                             .audit()

@@ -98,7 +98,10 @@ public final class AgentEdit {
             switch (ending) {
                 case APPLIED -> edit.succeeded(call);
                 case REFUSED -> edit.failed(call, error, null, true);
-                case FELL_BACK -> edit.failed(call, FELL_BACK, null, true);
+                case FELL_BACK -> {
+                    edit.failed(call, FELL_BACK, null, true);
+                    fellBack(path, Objects.requireNonNull(records.result(path)));
+                }
                 case FAILED, UNREPORTED ->
                     edit.failed(
                             call,
@@ -108,7 +111,10 @@ public final class AgentEdit {
             }
         } else if (last != null && isLast && last.getEnding() == stored) {
             return true;
-        } else if (last != null && isLast && !row.hasOpen() && ending == CallEnding.FELL_BACK) {
+        } else if (last != null
+                && isLast
+                && ending == CallEnding.FELL_BACK
+                && (!row.hasOpen() || edit.head().isSameFor(path, last))) {
             fellBack(path, last);
         } else {
             if (isOpen) {
@@ -125,9 +131,12 @@ public final class AgentEdit {
         return true;
     }
 
-    /** Turns the recorded end of a target's last call into a permanent failure. */
+    /** Turns the recorded end of a target's last call into a permanent failure. A repetition that is open may be overtaken by the way back. */
     private void fellBack(String path, Result last) {
         Pending.Builder row = edit.uncertain(path);
+        if (row.hasOpen()) {
+            row.getOpenBuilder().setAgain(true);
+        }
         if (!last.getFailed()) {
             // The success has replaced the copy of the state to which the device has returned.
             records.replaceResult(last.toBuilder().setFailed(true).clearApplied());
@@ -140,8 +149,10 @@ public final class AgentEdit {
                         .setError(FELL_BACK)
                         .setLastAttempt(now)
                         .clearNextTry()
-                        .setWaits(edit.head().isSameFor(path, last)));
-        edit.stages().failedAfterAll(path);
+                        .setWaits(!row.hasOpen() && edit.head().isSameFor(path, last)));
+        if (records.hasWaves()) {
+            edit.rollouts().failedAfterAll(path);
+        }
     }
 
     /** Notes that the agent of a target no longer has its state. An open call brings it anyway. */

@@ -217,13 +217,9 @@ final class HeadComparison {
         }
     }
 
-    /** Returns whether a rollback has made a target due, and no later commit has changed it. */
+    /** Returns whether rollbacks alone lead from the applied state of a target to its present one. */
     boolean isRollback(Pending row) {
-        CommitState after = row.getTakeBack() == 0 ? null : timeline.at(row.getTakeBack());
-        String path = Records.path(row);
-        return after == null
-                ? row.getTakeBack() > 0
-                : stages.fingerprint(after, path).equals(stages.fingerprint(head, path));
+        return row.getTakeBack() > 0 && rollbacks.areAllChanges(row);
     }
 
     /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */

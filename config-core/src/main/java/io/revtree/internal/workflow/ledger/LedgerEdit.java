@@ -179,6 +179,7 @@ public final class LedgerEdit {
                         .setUncertain(true)
                         .setAttempts(attempt.count())
                         .clearNextTry()
+                        .clearAbsent()
                         .clearCountsAsRemoval());
         // The addition has not waited for a removal that failed permanently.
         if (!old.getMovedTo().isEmpty() && repeat(old.getMovedTo())) {

@@ -133,12 +133,7 @@ final class RolloutEdit {
                 roster.setFailed(rollout, Records.path(row), true);
                 Stage.Builder stage = row.getStage().toBuilder().clearAwaited();
                 if (records.hasAgents() && !stage.getCalled()) {
-                    // With an error, an absent agent goes last in later roll-outs, as a dead device does.
-                    String error = "no agent has fetched the call within " + RolloutReport.time(policy.getWaveTimeout())
-                            + "; start it, or go on without it with revtree rollout NAME now PATH";
-                    records.putPending(
-                            Records.path(row),
-                            row.toBuilder().setStage(stage.setUnfetched(true)).setError(error));
+                    records.putPending(Records.path(row), asAbsent(row).setStage(stage.setUnfetched(true)));
                 } else {
                     records.putStage(row, stage);
                 }
@@ -150,6 +145,39 @@ final class RolloutEdit {
             rollout.setRunningSince(now);
         }
         return isLate;
+    }
+
+    /** With an error, the target of an absent agent goes last in later roll-outs, as a dead device does. */
+    private Pending.Builder asAbsent(Pending row) {
+        return !row.getError().isEmpty()
+                ? row.toBuilder()
+                : row.toBuilder()
+                        .setAbsent(true)
+                        .setError("no agent has fetched the call within " + RolloutReport.time(policy.getWaveTimeout())
+                                + "; start it, or go on without it: revtree rollout RECONCILER now "
+                                + Records.path(row));
+    }
+
+    /** Counts a pending target as failed in the last roll-out that has called it. It joins the present wave, since only that one can halt. */
+    void failedAfterAll(String path) {
+        Pending row = Objects.requireNonNull(records.pending(path));
+        for (OpenRollout.Builder rollout : roster.rollouts()) {
+            Member member = roster.member(rollout.getNumber(), path);
+            if (member == null || Stages.isUncalled(rollout, row)) {
+                continue;
+            }
+            if (row.getStage().getRollout() == rollout.getNumber()) {
+                records.putStage(row, row.getStage().toBuilder().clearAwaited());
+            } else {
+                roster.put(rollout, path, member.toBuilder().setWave(rollout.getWave()));
+            }
+            roster.setFailed(rollout, path, true);
+            WaveCount own = rollout.getWaves(Math.min(member.getWave(), rollout.getWave()));
+            if (member.getWave() < rollout.getWave() && !member.getFailed() && own.getFailed() == own.getSize()) {
+                halt(rollout, "the only applied target of wave " + (member.getWave() + 1) + " has fallen back");
+            }
+            return;
+        }
     }
 
     /** Gives an emptied wave its size again, from the next wave that has unchanged targets; returns false if none has. */

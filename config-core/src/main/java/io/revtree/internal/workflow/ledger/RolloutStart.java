@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -59,10 +60,17 @@ final class RolloutStart {
                 .setCommit(RecordIds.bytes(head.commit().id()))
                 .setSequence(head.commit().sequence())
                 .setBegan(now);
-        Map<Boolean, List<List<Pending>>> byFailure =
-                taken.stream().collect(Collectors.partitioningBy(this::wasFailing));
+        WaveSizes sizes = new WaveSizes(staging.getPolicy().getWaves());
+        // Agents that an outage has kept away can all return at once, so some of them must prove the change if no other
+        // target does.
+        Predicate<List<Pending>> isAbsent = rows -> rows.get(0).getAbsent();
+        boolean countsAbsent = taken.stream().allMatch(this::wasFailing)
+                && taken.stream().filter(isAbsent).count()
+                        > sizes.ends(taken.size()).first();
+        Map<Boolean, List<List<Pending>>> byFailure = taken.stream()
+                .collect(Collectors.partitioningBy(rows -> wasFailing(rows) && !(countsAbsent && isAbsent.test(rows))));
         List<Unit> units = units(byFailure.getOrDefault(false, List.of()), field(rollout));
-        for (List<Unit> wave : WavePlan.of(new WaveSizes(staging.getPolicy().getWaves()), units)) {
+        for (List<Unit> wave : WavePlan.of(sizes, units)) {
             int index = rollout.getWavesCount();
             boolean fits = index < WaveSizes.WAVES_MAX;
             if (fits) {

@@ -1,6 +1,8 @@
 package io.revtree.internal.workflow.ledger;
 
 import com.google.protobuf.ByteString;
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
 import io.revtree.internal.tree.diff.ChangedFields;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.ledger.LedgerProtos.Member;
@@ -59,6 +61,26 @@ final class StagedRollbacks {
             return beforeCall;
         }
         return wasAllowed(row.getStage(), path, last, rollback.before()) ? rollback.after() : timeline.at(undone - 1);
+    }
+
+    /** Returns whether a target lacks no other change than rollbacks. Without the history, its first change decides. */
+    boolean areAllChanges(Pending row) {
+        String path = Records.path(row);
+        try {
+            CommitState applied = row.getSince() == 0 ? null : timeline.at(row.getSince() - 1);
+            if (applied != null) {
+                ByteString state = stages.fingerprint(applied, path);
+                for (Step rollback : timeline.rollbackStepsAfter(row.getSince() - 1)) {
+                    state = state.equals(stages.fingerprint(rollback.before(), path))
+                            ? stages.fingerprint(rollback.after(), path)
+                            : state;
+                }
+                return state.equals(stages.fingerprint(timeline.head(), path));
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // as for a missing commit
+        }
+        return row.getSince() == row.getTakeBack();
     }
 
     /** Returns whether a rollback restores a value that came after a state. The rollback of a correction restores the mistake. */

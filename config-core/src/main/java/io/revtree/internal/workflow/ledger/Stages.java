@@ -282,21 +282,6 @@ final class Stages {
         }
     }
 
-    /** Counts a target as failed in the last roll-out that has called it. It joins the present wave, since only that one can halt. */
-    void failedAfterAll(String path) {
-        for (OpenRollout.Builder rollout : roster.rollouts()) {
-            Member member = roster.member(rollout.getNumber(), path);
-            Pending row = Objects.requireNonNull(records.pending(path));
-            if (member != null && !isUncalled(rollout, row)) {
-                if (row.getStage().getRollout() != rollout.getNumber()) {
-                    roster.put(rollout, path, member.toBuilder().setWave(rollout.getWave()));
-                }
-                roster.setFailed(rollout, path, true);
-                return;
-            }
-        }
-    }
-
     /** Returns whether the exempt state is that of the call which has ended, and not one that was exempted during the call. */
     private static boolean isExemptionUsed(Stage stage) {
         return stage.getExempt() && stage.getExemptState().equals(stage.getState());

@@ -5,6 +5,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.ledger.AgentAssignment;
@@ -96,19 +98,23 @@ public final class AgentCall {
     /**
      * Returns the assignment with the digests of its reads, for the records.
      *
-     * @return null for a success whose input cannot be read again, since its changes would go unnoticed
+     * @return null for a success whose input is gone, since its changes would go unnoticed
      */
     @Nullable
     Assignment withReads(boolean isSuccess) {
         try {
-            Message unused = assignment.readWanted(null);
             Stream.concat(
                             settings.reads().stream(),
                             settings.readsReferences() ? assignment.references().stream() : Stream.empty())
                     .forEach(read -> assignment.record(Read.content(read, -1)));
-            return assignment;
-        } catch (ConfigException e) {
+            Message unused = assignment.readWanted(null);
+        } catch (CorruptObjectException | PrunedRevisionException e) {
             return isSuccess ? null : assignment;
+        } catch (ConfigException e) {
+            if (isSuccess) {
+                throw e; // as for a lack of memory; the call stays open, and its agent reports again
+            }
         }
+        return assignment;
     }
 }

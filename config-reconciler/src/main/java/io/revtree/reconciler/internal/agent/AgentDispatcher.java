@@ -137,7 +137,7 @@ public final class AgentDispatcher implements Dispatcher {
 
     private Outcome timeOut(String path, Agenda.Entry call) {
         String error =
-                "the agent has fetched the call, and has not reported within " + Deadline.text(call.openTimeout());
+                "the agent that fetched the last call has not reported within " + Deadline.text(call.openTimeout());
         return new Outcome(
                 end(path, call.openNumber(), readCall(path, call.openNumber()), CallEnding.UNREPORTED, error, true),
                 new CompletableFuture<>());

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.ConfigView;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.reconciler.Target;
 import java.util.List;
 import java.util.function.Function;
@@ -22,18 +23,22 @@ import org.jspecify.annotations.Nullable;
  */
 public record CallInput(JsonCodec codec, List<String> shared, Predicate<String> isContainer, boolean readsReferences) {
 
+    /** The heap for the JSON of small values, as objects and as text. */
+    private static final long HEAP_PER_BYTE = 16;
+
     /** @param views returns the view in which a path is read */
     public JsonObject of(Target<Message> target, Function<String, ConfigView> views) {
+        WorkMemory.Tally memory = new WorkMemory.Tally();
         JsonObject input = new JsonObject();
         input.addProperty("path", target.path());
-        input.add("wanted", json(target.isRemoved() ? null : target.wanted()));
-        input.add("applied", json(target.applied()));
+        input.add("wanted", json(memory, target.isRemoved() ? null : target.wanted()));
+        input.add("applied", json(memory, target.applied()));
         input.addProperty("removed", target.isRemoved());
         input.addProperty("certain", target.isCertain());
         input.addProperty("attempt", target.attempt());
         input.addProperty("number", target.number());
         input.addProperty("commit", target.commit().toString());
-        input.add("reads", reads(target, views));
+        input.add("reads", reads(memory, target, views));
         if (target.movedTo() != null) {
             input.addProperty("moved_to", target.movedTo());
         }
@@ -42,33 +47,34 @@ public record CallInput(JsonCodec codec, List<String> shared, Predicate<String> 
         }
         Message tried = target.tried();
         if (tried != null) {
-            input.add("tried", json(tried));
+            input.add("tried", json(memory, tried));
         }
         return input;
     }
 
-    private JsonObject reads(Target<Message> target, Function<String, ConfigView> views) {
+    private JsonObject reads(WorkMemory.Tally memory, Target<Message> target, Function<String, ConfigView> views) {
         JsonObject reads = new JsonObject();
-        shared.forEach(path -> reads.add(path, read(views.apply(path), path, isContainer.test(path))));
+        shared.forEach(path -> reads.add(path, read(memory, views.apply(path), path, isContainer.test(path))));
         if (readsReferences) {
-            target.references().forEach(path -> reads.add(path, read(views.apply(path), path, false)));
+            target.references().forEach(path -> reads.add(path, read(memory, views.apply(path), path, false)));
         }
         return reads;
     }
 
-    private JsonElement read(ConfigView view, String path, boolean hasChildren) {
+    private JsonElement read(WorkMemory.Tally memory, ConfigView view, String path, boolean hasChildren) {
         if (!view.exists(path)) {
             return JsonNull.INSTANCE;
         }
         if (!hasChildren) {
-            return json(view.getDeep(path));
+            return json(memory, view.getDeep(path));
         }
         JsonArray children = new JsonArray();
-        view.list(path, -1).forEach(child -> children.add(json(child)));
+        view.list(path, -1).forEach(child -> children.add(json(memory, child)));
         return children;
     }
 
-    private JsonElement json(@Nullable Message node) {
+    private JsonElement json(WorkMemory.Tally memory, @Nullable Message node) {
+        memory.add(node == null ? 0 : HEAP_PER_BYTE * node.getSerializedSize());
         return node == null ? JsonNull.INSTANCE : codec.element(node);
     }
 }
