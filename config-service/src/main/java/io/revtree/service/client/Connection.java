@@ -146,7 +146,7 @@ final class Connection {
                 : new StoreUnavailableException(message, cause);
     }
 
-    private HttpURLConnection connect(@Nullable String token, ApiRequest request, String type, int bodyBytes) {
+    HttpURLConnection connect(@Nullable String token, ApiRequest request, String type, int bodyBytes) {
         try {
             return HttpsProxy.ofProcess().connect(URI.create(address.base() + request.target()), http -> {
                 if (http instanceof HttpsURLConnection secure) {
@@ -186,7 +186,7 @@ final class Connection {
     }
 
     /** Sends a body. A socket has no time-out for that, so another thread sends a large one. */
-    private void write(byte[] body, HttpURLConnection http) throws IOException {
+    void write(byte[] body, HttpURLConnection http) throws IOException {
         FutureTask<Boolean> sending = new FutureTask<>(() -> {
             try (OutputStream out = http.getOutputStream()) {
                 out.write(body);
@@ -212,7 +212,7 @@ final class Connection {
         }
     }
 
-    private static int status(HttpURLConnection http) throws IOException {
+    static int status(HttpURLConnection http) throws IOException {
         try {
             return http.getResponseCode();
         } catch (HttpRetryException e) { // the JDK wants to repeat the request with a password
@@ -258,7 +258,7 @@ final class Connection {
         return new IOException("it is too long for this program; read smaller parts, or give the JVM more memory");
     }
 
-    private static String reason(Throwable fault) {
+    static String reason(Throwable fault) {
         return Objects.requireNonNullElse(fault.getMessage(), fault.getClass().getSimpleName());
     }
 
