@@ -17,6 +17,7 @@ import io.revtree.cli.admin.schema.KeygenCommand;
 import io.revtree.cli.admin.schema.MigrateCommand;
 import io.revtree.cli.admin.schema.RekeyCommand;
 import io.revtree.cli.admin.schema.SchemaCommand;
+import io.revtree.cli.agent.AgentCommand;
 import io.revtree.cli.completion.CompleteCommand;
 import io.revtree.cli.completion.CompletionCommand;
 import io.revtree.cli.confirm.ConfirmCommand;
@@ -122,6 +123,7 @@ final class Commands {
                     .with("rollback", RollbackCommand.class),
             new Group("Reconcilers")
                     .with("reconcile", ReconcileCommand.class)
+                    .with("agent", AgentCommand.class)
                     .with("status", StatusCommand.class)
                     .with("retry", RetryCommand.class)
                     .with("pause", PauseCommand.class)

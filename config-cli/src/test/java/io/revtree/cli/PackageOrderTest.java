@@ -37,6 +37,7 @@ class PackageOrderTest {
             CLI + ".admin.reconcile",
             CLI + ".admin.access",
             CLI + ".admin",
+            CLI + ".agent",
             CLI + ".completion",
             CLI + ".demo",
             CLI);

@@ -62,6 +62,7 @@ class UsageTest {
                 "unconfirmed",
                 "watch",
                 "reconcile",
+                "agent",
                 "status",
                 "retry",
                 "pause",

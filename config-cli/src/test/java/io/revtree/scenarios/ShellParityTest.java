@@ -70,6 +70,7 @@ class ShellParityTest {
     private static final Set<String> OTHER_COMMANDS = Set.of(
             "init",
             "reconcile",
+            "agent",
             "serve",
             "token",
             "login",

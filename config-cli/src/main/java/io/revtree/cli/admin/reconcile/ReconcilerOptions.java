@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options that stand for the settings of {@link Reconciler.Builder}, which has their defaults and limits. */
-final class ReconcilerOptions {
+public final class ReconcilerOptions {
 
     @Option(names = "--concurrency", paramLabel = "N", description = "Run up to N commands at a time; by default 16.")
     private @Nullable Integer concurrency;
@@ -123,7 +123,7 @@ final class ReconcilerOptions {
     }
 
     /** Reads a time such as {@code 30s}. */
-    static final class Time implements ITypeConverter<Duration> {
+    public static final class Time implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
             try {

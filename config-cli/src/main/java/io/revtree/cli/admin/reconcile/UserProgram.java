@@ -2,6 +2,7 @@ package io.revtree.cli.admin.reconcile;
 
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.reconciler.internal.engine.ProgramExit;
+import io.revtree.service.request.TimeText;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Input and output may have plain secrets, so they go through pipes, never through temporary files.
  */
-final class UserProgram {
+public final class UserProgram {
 
     private static final String DEFAULT_PATH = "/usr/local/bin:/usr/bin:/bin";
     private static final Pattern INTERPRETER = Pattern.compile("#![ \t]*([^ \t\n\0]+)");
@@ -33,6 +34,9 @@ final class UserProgram {
 
     /** The exit codes above this one are those of a signal. */
     private static final int SIGNALS = 128;
+
+    /** The exit code of timeout(1). */
+    private static final int TIMED_OUT = 124;
 
     private final List<String> command = new ArrayList<>();
     private final List<String> launcher;
@@ -47,7 +51,7 @@ final class UserProgram {
      * @param timeout the time after which the caller interrupts a run, and the {@link Watchdog} ends it otherwise
      * @throws CommandFault if it cannot be started
      */
-    UserProgram(List<String> words, Map<String, String> environment, Duration timeout) {
+    public UserProgram(List<String> words, Map<String, String> environment, Duration timeout) {
         this.timeout = timeout;
         this.environment = Map.copyOf(environment);
         // A session of its own marks the orphans of a run, and keeps Ctrl-C from ending it before its grace.
@@ -123,8 +127,12 @@ final class UserProgram {
      *
      * @throws InterruptedException if the thread is interrupted; the program and its {@link ProcessFamily} have then ended
      */
-    @SuppressWarnings("try") // the watchdog only needs closing
     ProgramExit run(String input) throws IOException, InterruptedException {
+        return run(input, Long.MAX_VALUE);
+    }
+
+    @SuppressWarnings("try") // the watchdog only needs closing
+    private ProgramExit run(String input, long limitNanos) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         builder.environment().putAll(environment);
@@ -135,11 +143,16 @@ final class UserProgram {
         // The program gets its input only once it is watched.
         try (Watchdog unused = new Watchdog(launcher, process, timeout, environment)) {
             feed(process, input);
-            return await(process);
+            return await(process, limitNanos);
         } catch (Throwable e) {
             ProcessFamily.kill(process.toHandle());
             throw e;
         }
+    }
+
+    /** Runs the program, and kills it at the time-out, for a caller that no reconciler interrupts. */
+    public ProgramExit runUntilTimeout(String input) throws IOException, InterruptedException {
+        return run(input, timeout.toNanos());
     }
 
     /** Writes stdin in a thread of its own, which blocks for as long as the program does not read. */
@@ -157,13 +170,18 @@ final class UserProgram {
         writer.start();
     }
 
-    private static ProgramExit await(Process process) throws IOException, InterruptedException {
+    private ProgramExit await(Process process, long limitNanos) throws IOException, InterruptedException {
+        long began = System.nanoTime();
         // The JDK closes both pipes when the process ends.
         OutputTail stdout = new OutputTail(process.getInputStream());
         OutputTail stderr = new OutputTail(process.getErrorStream());
         long pauseMillis = 1;
         for (boolean hasEnded = false; !hasEnded; ) {
             hasEnded = process.waitFor(pauseMillis, TimeUnit.MILLISECONDS);
+            if (!hasEnded && System.nanoTime() - began > limitNanos) {
+                ProcessFamily.kill(process.toHandle());
+                return new ProgramExit(TIMED_OUT, "the command was killed at its time-out of " + TimeText.of(timeout));
+            }
             boolean hasOut = stdout.read();
             boolean hasErr = stderr.read();
             pauseMillis = hasOut || hasErr ? 1 : Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);

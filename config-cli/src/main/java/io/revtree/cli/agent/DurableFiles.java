@@ -1,0 +1,101 @@
+package io.revtree.cli.agent;
+
+import io.revtree.cli.terminal.CommandFault;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/** Changes of files that are atomic, and on disk when they return. The caller holds the {@link #lock} for these files. */
+final class DurableFiles {
+    private static final boolean IS_POSIX =
+            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+
+    private DurableFiles() {}
+
+    /** Returns a hidden name beside a file, which a pattern such as {@code conf.d/*} does not match. */
+    static Path beside(Path file, String ending) {
+        return file.resolveSibling("." + file.getFileName() + ".revtree-" + ending);
+    }
+
+    /** Keeps other agents from a file until the channel is closed. */
+    static FileChannel lock(Path file) throws IOException {
+        FileChannel channel = openPrivate(beside(file, "lock"), StandardOpenOption.CREATE);
+        try {
+            if (channel.tryLock() != null) {
+                return channel;
+            }
+        } catch (OverlappingFileLockException e) {
+            // The other agent is in this process.
+        }
+        channel.close();
+        throw new CommandFault("another agent uses " + file + "; stop it first");
+    }
+
+    /** Replaces a file by one that only its present owner can read. */
+    static void write(Path file, String text) throws IOException {
+        Path draft = beside(file, "new");
+        Files.deleteIfExists(draft);
+        try (FileChannel channel = openPrivate(draft, StandardOpenOption.CREATE_NEW)) {
+            // A writer passes small parts on. The JDK would keep a native buffer as large as the whole text.
+            Writer writer = Channels.newWriter(channel, StandardCharsets.UTF_8);
+            writer.write(text);
+            writer.flush();
+            if (IS_POSIX && Files.exists(file) && !Files.getOwner(file).equals(Files.getOwner(draft))) {
+                Files.getFileAttributeView(draft, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                        .setOwner(Files.getOwner(file));
+            }
+            channel.force(true);
+        }
+        move(draft, file);
+    }
+
+    /** Copies a file with its owner and its mode. */
+    static void copy(Path from, Path to) throws IOException {
+        Path draft = beside(from, "new");
+        Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+        sync(draft);
+        move(draft, to);
+    }
+
+    static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        sync(to.resolveSibling("."));
+    }
+
+    static void delete(Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            sync(file.resolveSibling("."));
+        }
+    }
+
+    private static void sync(Path path) throws IOException {
+        if (IS_POSIX) {
+            try (FileChannel channel = FileChannel.open(path)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    private static FileChannel openPrivate(Path file, StandardOpenOption creation) throws IOException {
+        Set<OpenOption> options = Set.of(creation, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+        return IS_POSIX
+                ? FileChannel.open(
+                        file,
+                        options,
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+                : FileChannel.open(file, options);
+    }
+}

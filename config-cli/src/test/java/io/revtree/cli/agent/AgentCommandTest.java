@@ -1,0 +1,252 @@
+package io.revtree.cli.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.google.gson.JsonParser;
+import io.revtree.ConfigRoot;
+import io.revtree.cli.CommandLineRun;
+import io.revtree.cli.RunningCommand;
+import io.revtree.server.AccessFile;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.Role;
+import io.revtree.server.TestServers;
+import io.revtree.server.TokenFile;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests for {@code agent}, {@code reconcile --agents} and the examples of their guide, at a real server. */
+@DisabledOnOs(OS.WINDOWS)
+class AgentCommandTest {
+    private static final String PROTO = """
+            syntax = "proto3";
+            import "revtree/options.proto";
+            message Fleet { repeated Host hosts = 1 [(revtree.child_node) = {key: "name"}]; }
+            message Host { string name = 1; uint64 serial = 2; string motd = 3; }
+            """;
+    private static final String TREE = """
+            {"hosts": [{"name": "h1", "serial": "18446744073709551615", "motd": "no: <ü>\\u2028\\n"}, {"name": "a/b c+"}]}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun cli;
+    private KvStore store;
+    private ConfigRoot root;
+    private TokenFile tokens;
+    private RevtreeServer server;
+    private String url;
+
+    @BeforeEach
+    void serve() throws Exception {
+        String address = "memory:" + folder.getFileName();
+        store = KvStores.open(address);
+        cli = new CommandLineRun(folder);
+        cli.run(
+                        "init",
+                        "--root",
+                        "Fleet",
+                        "--schema",
+                        cli.file("fleet.proto", PROTO).toString())
+                .commit();
+        try (KvStore first = KvStores.open("rocksdb:" + cli.store())) {
+            var unused = ConfigRoot.copy(first, store, progress -> {});
+        }
+        cli.with("REVTREE_STORE", address).runWith(TREE, "import", "-").commit();
+        root = ConfigRoot.load(store);
+        tokens = new TokenFile(folder.resolve("tokens"));
+        cli.file("h1.token", tokens.add("host-h1", Role.READ));
+        cli.file("admin.token", tokens.add("admin", Role.ADMIN) + "\n");
+        server = TestServers.builder(root)
+                .store(store)
+                .tokens(tokens)
+                .access(AccessFile.open(cli.file("access.yaml", shown(2)), root))
+                .port(0)
+                .start();
+        url = "http://" + server.uri().getAuthority();
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+        root.close();
+        store.close();
+    }
+
+    /** Returns a code block of the guide. */
+    private static String shown(int index) throws IOException {
+        return Files.readString(Path.of("../docs/guides/agents.md")).split("```\\w*\n", -1)[2 * index + 1];
+    }
+
+    /** Splits a command, in which {@code ./} stands for the test's folder, and {@code @NAME} for the server with a token. */
+    private String[] words(String command) {
+        return Stream.of(command.strip()
+                        .replaceAll("@(\\w+)", "--server " + url + " --token-file ./$1.token")
+                        .split(" ", -1))
+                .map(word -> word.replace("./", folder + "/"))
+                .toArray(String[]::new);
+    }
+
+    private void succeed(String command) {
+        CommandLineRun.Result result = cli.run(words(command));
+        assertThat(result.code()).as("%s", result).isZero();
+    }
+
+    private void program(String lines) throws IOException {
+        Files.setPosixFilePermissions(
+                cli.file("reload.sh", "#!/bin/sh\ncd \"${0%/*}\"\n" + lines + "\n"),
+                PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private String status() {
+        return cli.run("status", "web").out();
+    }
+
+    @Test
+    void theAgentOfTheGuideWritesItsFileIntactAndForItsOwnerAlone() throws IOException {
+        succeed(shown(0).split("\n", 2)[0].replace("revtree ", "").replace("'", ""));
+        program("cp shop.yaml loaded.yaml");
+        String command = shown(1).replace("revtree ", "")
+                .replace("https://config.example", url)
+                .replaceAll("h1.token|shop.yaml", "./$0");
+        try (RunningCommand agent = cli.start(words(command))) {
+            agent.awaitPrinted("/hosts/h1: applied");
+        }
+
+        assertThat(status()).contains("1 of 2 applied", "1 not fetched");
+        assertThat(Files.readString(folder.resolve("loaded.yaml")))
+                .contains("18446744073709551615")
+                .isEqualTo(cli.run(words("get /hosts/h1 --deep --format yaml")).out());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("shop.yaml"))))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    @Tag("ci")
+    void aReconcilerIsCreatedServedByAPatternAndForgottenThroughTheServer() {
+        succeed("reconcile web /hosts/* --agents @admin");
+        try (RunningCommand agent = cli.start(words("agent web /hosts/* @admin -- true"))) {
+            agent.await(() -> status().contains("2 of 2 applied"));
+        }
+        succeed("reconcile --forget web @admin");
+
+        cli.run("status", "web").fails(1, "web");
+    }
+
+    @Test
+    void mistakesThatNoWaitingMendsEndTheCommand() {
+        cli.run(words("reconcile web /hosts/* --agents -- true")).fails(2, "belongs to revtree agent");
+        cli.run(words("reconcile web /hosts/* --agents --waves 1 --check true")).fails(2, "leave out --check");
+        cli.run(words("agent web /hosts/h1 -- true")).fails(2, "no server");
+        cli.run(words("agent web /hosts/h1 @h1")).fails(2, "then -- and the command");
+        cli.run(words("agent web /hosts/* @h1 --out ./f")).fails(2, "single target");
+        cli.run(words("agent web /hosts/h1 @h1 --fall-back 2h -- true")).fails(2, "at most 1h");
+        cli.run(words("agent web /hosts/h1 @h1 --fall-back 2m -- true")).fails(2, "STATE_DIRECTORY");
+        cli.run(words("agent web /hosts/h1 @h1 -- ./none")).fails(1, "no such file");
+        cli.run(words("agent web /hosts/h1 @h1 --out ./")).fails(1, "not a regular file");
+        cli.run(words("agent web /hosts/h1 @h1 --out ./none/f")).fails(1, "cannot use");
+
+        succeed("reconcile web /hosts/* --agents --read /hosts/h1");
+        Map.of("/hosts/h1", "leave out --out", "/hosts", "is not a target").forEach((path, text) -> {
+            try (RunningCommand agent = cli.start(words("agent web " + path + " @h1 --out ./f"))) {
+                assertThat(agent.awaitExit()).isEqualTo(1);
+                assertThat(agent.printed()).contains(text);
+            }
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    void anAgentWaitsForItsTokenAndItsReconcilerAndFetchesALostFile() throws IOException {
+        String renewed = tokens.add("host-h1", Role.READ);
+        cli.with("XDG_STATE_HOME", folder.toString());
+        program("[ -e first.json ] || mv h1.json first.json");
+        try (RunningCommand agent =
+                cli.start(words("agent web /hosts/h1 @h1 --out ./h1.json --fall-back 5m -- ./reload.sh"))) {
+            agent.awaitPrinted("needs a valid token");
+            cli.run(words("agent web /hosts/h1 @h1 --fall-back 5m -- true")).fails(1, "another agent");
+            cli.file("h1.token", renewed);
+            agent.awaitPrinted("there is no reconciler web");
+            succeed("reconcile web /hosts/* --agents");
+            agent.await(() -> Files.exists(folder.resolve("first.json")) && Files.exists(folder.resolve("h1.json")));
+        }
+
+        assertThat(JsonParser.parseString(Files.readString(folder.resolve("h1.json"))))
+                .isEqualTo(JsonParser.parseString(cli.run("get", "/hosts/h1").out()));
+    }
+
+    @Test
+    @Tag("ci")
+    void aStoppedAgentLetsItsProgramRunUntilTheTimeOutAndReports() throws IOException {
+        succeed("reconcile web /hosts/* --agents --timeout 2s --backoff 1h,1h");
+        cli.with("STATE_DIRECTORY", folder.toString()); // with --fall-back, the server waits for a slow machine
+        try (RunningCommand agent =
+                cli.start(words("agent web /hosts/h1 @h1 --out ./h1.json --fall-back 5m -- sleep 600"))) {
+            RunningCommand.await(
+                    () -> Files.exists(folder.resolve("h1.json"))
+                            || agent.printed().contains("failed"),
+                    agent::printed);
+        }
+
+        assertThat(status()).contains("exit code 124", "time-out of 2s");
+        assertThat(folder.resolve("h1.json")).doesNotExist();
+    }
+
+    @Test
+    @Tag("ci")
+    void theScriptOfTheGuideReportsAFailureAndRepeatsARefusedReport() throws Exception {
+        assumeThat(new ProcessBuilder("sh", "-c", "command -v jq && command -v curl && command -v timeout")
+                        .start()
+                        .waitFor())
+                .as("jq, curl and timeout are installed")
+                .isZero();
+        succeed("reconcile web /hosts/* --agents --timeout 10m");
+        // The first call spoils the token, and the pause after the refusal mends it.
+        program("mv good.token admin.token");
+        Files.move(folder.resolve("reload.sh"), folder.resolve("sleep"));
+        program(
+                "[ -e input ] && exit; cat >input; mv admin.token good.token; echo bad >admin.token; echo 'no \"disk\"'; exit 65");
+        ProcessBuilder builder = new ProcessBuilder(
+                        "sh",
+                        cli.file("agent.sh", shown(3)).toString(),
+                        url,
+                        "web",
+                        "/hosts/a%2Fb c+",
+                        "admin.token",
+                        "./reload.sh")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "PATH", folder + ":" + System.getenv("PATH"), "TMPDIR", folder.toString(), "no_proxy", "*"));
+        Process agent = builder.start();
+        try {
+            RunningCommand.await(() -> status().contains("exit code 65: no \"disk\""), this::status);
+            succeed("retry web /");
+            RunningCommand.await(() -> status().contains("1 of 2 applied"), this::status);
+        } finally {
+            List<ProcessHandle> children = agent.descendants().toList();
+            agent.destroyForcibly().waitFor();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+
+        assertThat(folder.resolve("log")).content().contains("status 401");
+        assertThat(folder.resolve("input")).content().contains("a/b c+").doesNotContain("timeout", "rollback");
+    }
+}
