@@ -53,6 +53,13 @@ for word; do
         reconcile) collector=-XX:+UseG1GC ;;
     esac
 done
+
+# An agent mostly waits, so its memory counts. Its heap starts small and shrinks after a large call. The archive would stay resident.
+if [ "${1:-}" = agent ]; then
+    collector=-XX:+UseSerialGC
+    options="$options -XX:TieredStopAtLevel=1 -Xms8m -Xmn4m -XX:-ShrinkHeapInSteps"
+    archive=
+fi
 case "${REVTREE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
     *GC*) ;; # The JVM does not start with two collectors.
     *) options="$options $collector" ;;

@@ -168,7 +168,7 @@ class DeployedServerIT {
     }
 
     @Test
-    void theUnitIsValid(@TempDir Path folder) throws Exception {
+    void theUnitsAreValid(@TempDir Path folder) throws Exception {
         Path verifier = Path.of("/usr/bin/systemd-analyze");
         assumeThat(verifier).exists();
         String unit = Files.readString(PROJECT.resolve("dist/deploy/revtree.service"))
@@ -176,5 +176,10 @@ class DeployedServerIT {
         Path file = Files.writeString(folder.resolve("revtree.service"), unit);
 
         assertThat(run(verifier + " verify", file.toString())).isEmpty();
+
+        String agent = Files.readString(PROJECT.resolve("dist/deploy/revtree-agent.service"))
+                .replace("/opt/revtree/bin/revtree", "/bin/sh");
+        Path agentFile = Files.writeString(folder.resolve("revtree-agent.service"), agent);
+        assertThat(run(verifier + " verify", agentFile.toString())).isEmpty();
     }
 }
