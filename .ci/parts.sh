@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint tests integration)
-full_parts=(modules servers cassandra faults trees publishing keycloak jdk25 fuzz release)
+full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz release)
 container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -91,7 +91,7 @@ part_lint() {
     cd "$work/lint" || return
     renice -n 5 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
-    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} || status=1
+    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
         actionlint || status=1
@@ -144,6 +144,10 @@ part_trees() {
 
 part_keycloak() {
     verify -Pfull -pl config-cli -am -Drevtree.it.keycloak -Dtest=NONE -Dit.test=KeycloakIT
+}
+
+part_frr() {
+    examples/frr/run
 }
 
 # With the compiler and the garbage collector that applications have, which matter to the tests of threads and of memory.
