@@ -57,7 +57,8 @@ done
 # An agent mostly waits, so its memory counts. Its heap starts small and shrinks after a large call. The archive would stay resident.
 if [ "${1:-}" = agent ]; then
     collector=-XX:+UseSerialGC
-    options="$options -XX:TieredStopAtLevel=1 -Xms8m -Xmn4m -XX:-ShrinkHeapInSteps"
+    options="$options -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=10"
+    options="$options -Xms8m -Xmn2m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20 -XX:-ShrinkHeapInSteps -XX:MarkSweepDeadRatio=0"
     archive=
 fi
 case "${REVTREE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
