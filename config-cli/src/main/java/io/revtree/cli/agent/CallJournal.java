@@ -99,7 +99,6 @@ final class CallJournal implements AutoCloseable {
         back.add("applied", back.get("wanted"));
         back.add("tried", call.get("wanted"));
         back.addProperty("certain", false);
-        back.remove("moved_from");
         return back;
     }
 

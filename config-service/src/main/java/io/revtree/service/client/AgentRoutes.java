@@ -53,6 +53,10 @@ public final class AgentRoutes {
     }
 
     private final ServerUrl address;
+
+    /** The JDK pools connections by their TLS factory. With a second one, only reports cost a handshake, and not each wait of a fleet. */
+    private final ServerUrl reportAddress;
+
     private final Credentials credentials;
     private final CallRequest agent;
     private final Answers answers = new Answers(new ReceivedSchemas());
@@ -63,28 +67,35 @@ public final class AgentRoutes {
      * @throws InvalidStoreUrlException if the URL is wrong, or would not protect a token
      */
     public AgentRoutes(String url, Credentials credentials, CallRequest agent) {
-        ServerUrl given = ServerUrl.parse(url);
-        this.address = new ServerUrl(
-                given.base(),
-                given.tls(),
-                given.connectTimeout(),
-                given.requestTimeout().plus(WAIT));
+        this.address = patient(url);
+        this.reportAddress = agent.fallBack().isZero() ? address : patient(url);
         this.credentials = credentials;
         this.agent = agent;
     }
 
+    private static ServerUrl patient(String url) {
+        ServerUrl given = ServerUrl.parse(url);
+        return new ServerUrl(
+                given.base(),
+                given.tls(),
+                given.connectTimeout(),
+                given.requestTimeout().plus(WAIT));
+    }
+
     /** Asks for the next call. Completing the future ends the request. */
     public CompletableFuture<Result> call(boolean isLost) {
-        return start(post("call")
-                .with("path", agent.path())
-                .with("fall_back", agent.fallBack().isZero() ? null : TimeText.of(agent.fallBack()))
-                .flag("lost", isLost)
-                .flag("wanted_only", agent.isWantedOnly()));
+        return start(
+                address,
+                post("call")
+                        .with("path", agent.path())
+                        .with("fall_back", agent.fallBack().isZero() ? null : TimeText.of(agent.fallBack()))
+                        .flag("lost", isLost)
+                        .flag("wanted_only", agent.isWantedOnly()));
     }
 
     /** Sends a report. The limit also covers the look-up of the host's name, which no time-out of a socket does. */
     public Result report(JsonObject report, Duration limit) {
-        return start(post("report").body(report.toString()))
+        return start(reportAddress, post("report").body(report.toString()))
                 .completeOnTimeout(
                         Result.unanswered(address.base() + " gave no answer in time"),
                         limit.toNanos(),
@@ -97,14 +108,15 @@ public final class AgentRoutes {
                 "POST",
                 "/v1/reconcilers/" + URLEncoder.encode(agent.reconciler(), StandardCharsets.UTF_8) + "/" + route);
         // An established connection can survive a change of the firewall, so none is left for a report to use.
-        return agent.fallBack().isZero() ? request : request.header("Connection", "close");
+        boolean mayKeepConnection = agent.fallBack().isZero() || (route.equals("call") && address.tls() != null);
+        return mayKeepConnection ? request : request.header("Connection", "close");
     }
 
-    private CompletableFuture<Result> start(ApiRequest request) {
+    private CompletableFuture<Result> start(ServerUrl way, ApiRequest request) {
         CompletableFuture<Result> result = new CompletableFuture<>();
         Connection.startDaemon("revtree-request", () -> {
             try {
-                result.complete(exchange(request, result));
+                result.complete(exchange(way, request, result));
             } catch (StoreException e) {
                 result.complete(Result.unanswered(String.valueOf(e.getMessage())));
             } catch (IOException e) {
@@ -118,8 +130,8 @@ public final class AgentRoutes {
         return result;
     }
 
-    private Result exchange(ApiRequest request, CompletableFuture<Result> result) throws IOException {
-        Connection connection = new Connection(address, credentials, answers);
+    private Result exchange(ServerUrl way, ApiRequest request, CompletableFuture<Result> result) throws IOException {
+        Connection connection = new Connection(way, credentials, answers);
         HttpURLConnection http =
                 connection.connect(credentials.token(), request, "application/json", request.body().length);
         var unused = result.thenAccept(end -> {
