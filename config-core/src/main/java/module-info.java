@@ -22,6 +22,8 @@ module io.revtree {
             io.revtree.service;
     exports io.revtree.internal.workflow.call to
             io.revtree.reconciler;
+    exports io.revtree.internal.workflow.due to
+            io.revtree.reconciler;
     exports io.revtree.internal.workflow.lease to
             io.revtree.reconciler;
     exports io.revtree.internal.workflow.ledger to

@@ -66,6 +66,8 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.lease",
             "io.revtree.internal.workflow.call",
             "io.revtree.internal.workflow.rollout",
+            "io.revtree.internal.workflow.due",
+            "io.revtree.internal.workflow.report",
             "io.revtree.internal.workflow.ledger",
             "io.revtree.internal.workflow.apply",
             "io.revtree.internal.workflow.deadline",
@@ -123,7 +125,7 @@ class PackageOrderTest {
     private static String layer(JavaClass type) {
         if (type.getPackageName().equals("io.revtree.internal.bridge")) {
             boolean isAnswer = type.getName().matches(".*\\.(Reach|OwnTargets)\\b.*");
-            return isAnswer ? "io.revtree.internal.workflow.ledger" : "front door";
+            return isAnswer ? "io.revtree.internal.workflow.report" : "front door";
         }
         if (type.getName().startsWith("io.revtree.proposal.ProposalRecords")) {
             return "io.revtree.internal.workflow.proposal"; // its name is released

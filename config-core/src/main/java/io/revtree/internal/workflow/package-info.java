@@ -10,6 +10,9 @@
  * <p><b>Roll-out.</b> {@code Holds} decides whether a target may be called. {@code Stages} follows the changes of single targets,
  * {@code RolloutStart} divides them into waves, and {@code RolloutEdit} passes or halts these.
  *
+ * <p><b>Agent.</b> {@code AgentDispatcher} in {@code config-reconciler} pairs waiting agents with due targets, and {@code AgentEdit} records
+ * their calls and reports.
+ *
  * <p><b>Confirmed commit.</b> The class comment of {@code Deadlines} lists the steps from the commit to its confirmation or rollback.
  * {@code Recorder} stores the deadline before the commit becomes the head of its branch, and {@code Settler} decides between confirmation
  * and rollback. {@code RollbackTree} computes the rollback by replaying the history without the unconfirmed commit.

@@ -2,6 +2,10 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.PendingRows;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.report.LedgerReport;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.RolloutReport;
 import io.revtree.internal.workflow.rollout.Roster;
@@ -223,7 +227,7 @@ public final class Agenda {
                 row.getOpen().getNumber(),
                 row.getOpen().getLease(),
                 Duration.ofMillis(row.getOpen().getTimeoutMillis()),
-                Records.isUrgent(row),
+                PendingRows.isUrgent(row),
                 row.getStage().getAwaited() && row.getStage().getWave() == 0);
     }
 }

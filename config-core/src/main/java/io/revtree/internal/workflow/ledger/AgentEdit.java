@@ -2,6 +2,8 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallEnding;
+import io.revtree.internal.workflow.due.PendingRows;
+import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Ending;
 import io.revtree.ledger.LedgerProtos.Fetched;
@@ -74,7 +76,7 @@ public final class AgentEdit {
                     .setFetched(state)
                     .setTimeoutMillis(timeout.plus(fallBack).toMillis());
             records.putPending(call.path(), row);
-            records.header().setRated(records.header().getRated() + (Records.isUrgent(old) ? 0 : 1));
+            records.header().setRated(records.header().getRated() + (PendingRows.isUrgent(old) ? 0 : 1));
             begun.add(new AgentAssignment(call, settings, isRollback));
         }
         return begun;

@@ -13,6 +13,10 @@ import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Spelling;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -25,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The input of one call: a target at one commit. It collects what the call reads. Thread-safe. */
 public final class Assignment {
-
-    static final int READS_MAX = 10_000;
 
     /** Largest target, so that its record fits into one node. */
     static final int BYTES_MAX = 24 << 20;
@@ -186,9 +188,10 @@ public final class Assignment {
     public void record(Read given) {
         Read read = given.canonical(
                 programTree().context().rootType(), state.tree().context().rootType());
-        if (reads.size() >= READS_MAX && !reads.containsKey(read.text())) {
+        if (reads.size() >= Records.READS_MAX && !reads.containsKey(read.text())) {
             throw new LimitExceededException(
-                    path, "a call makes at most " + READS_MAX + " different reads; list their container instead");
+                    path,
+                    "a call makes at most " + Records.READS_MAX + " different reads; list their container instead");
         }
         reads.put(read.text(), state.intactDigest(read));
     }

@@ -1,8 +1,10 @@
 package io.revtree.internal.workflow.ledger;
 
-import static io.revtree.internal.workflow.ledger.Lineage.GONE;
+import static io.revtree.internal.workflow.due.Lineage.GONE;
 
 import com.google.protobuf.ByteString;
+import io.revtree.internal.workflow.due.PendingRows;
+import io.revtree.internal.workflow.due.Records;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -32,11 +34,6 @@ final class Handovers {
         this.newRows = newRows;
     }
 
-    /** Returns whether a move needs a call for a target, whatever its digests say. */
-    static boolean isInvolved(PendingOrBuilder row) {
-        return row.getVacates() || !row.getMovedFrom().isEmpty();
-    }
-
     /** Returns the removal for which a target waits; null for none. One that has failed permanently has ended. */
     static @Nullable Pending awaited(Records records, Pending row) {
         return row.getVacates() ? null : giver(records, row);
@@ -51,7 +48,7 @@ final class Handovers {
     /** Returns a pending target, and then those that unfinished moves connect with it; none if the path is not pending. */
     static List<Pending> connected(Records records, String path) {
         Pending first = records.pending(path);
-        if (first == null || !isInvolved(first)) {
+        if (first == null || !PendingRows.isInvolved(first)) {
             return first == null ? List.of() : List.of(first);
         }
         Map<String, Pending> found = new LinkedHashMap<>();
@@ -80,7 +77,7 @@ final class Handovers {
     /**
      * Records moves that happen all at once, and returns the paths whose records have changed.
      *
-     * @param destinations see {@link Lineage#since}
+     * @param destinations see {@code Lineage.since}
      * @param contents returns the state of a target before the moves; empty if it is unknown
      */
     List<String> record(Map<String, String> destinations, Function<String, ByteString> contents) {
@@ -169,7 +166,7 @@ final class Handovers {
 
     private Pending.Builder due(String path) {
         Pending.Builder row = row(path);
-        return row.hasOpen() ? row : HeadComparison.dueAtOnce(row);
+        return row.hasOpen() ? row : PendingRows.dueAtOnce(row);
     }
 
     private Pending.Builder row(String path) {

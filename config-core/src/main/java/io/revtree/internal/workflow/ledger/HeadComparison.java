@@ -8,6 +8,16 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Lineage;
+import io.revtree.internal.workflow.due.PendingRows;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.ReadableTargets;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Resealer;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Cursor;
 import io.revtree.ledger.LedgerProtos.Pending;
@@ -55,7 +65,7 @@ final class HeadComparison {
     /** The targets whose nodes are back before their removals have succeeded, or are new on a branch that was reset. */
     private final List<String> appeared = new ArrayList<>();
 
-    HeadComparison(Repository repository, Records records, CommitState head, Ledger.Merges merges) {
+    HeadComparison(Repository repository, Records records, CommitState head, Lineage.Merges merges) {
         this.repository = repository;
         this.records = records;
         this.timeline = new Timeline(repository, head);
@@ -191,7 +201,7 @@ final class HeadComparison {
             (records.hasWaves() ? head.readingAhead(changed, records) : changed.stream()).forEach(path -> {
                 Pending old = records.pending(path);
                 if (old != null && !old.getDrifted()) {
-                    Pending.Builder pending = old.hasOpen() ? old.toBuilder() : dueAtOnce(old.toBuilder());
+                    Pending.Builder pending = old.hasOpen() ? old.toBuilder() : PendingRows.dueAtOnce(old.toBuilder());
                     rollbacks.follow(pending, path, rollback);
                     records.putPending(
                             path,
@@ -302,7 +312,7 @@ final class HeadComparison {
         if (!digest.isEmpty() && (old == null ? last == null && isReset : old.getRemoved())) {
             appeared.add(path);
         }
-        if (isSame && (old == null || !(old.getUncertain() || Handovers.isInvolved(old)))) {
+        if (isSame && (old == null || !(old.getUncertain() || PendingRows.isInvolved(old)))) {
             records.putPending(path, null);
             return;
         }
@@ -311,13 +321,13 @@ final class HeadComparison {
             dueSince(pending, path, last, continues ? cursor.getSequence() + 1 : 0);
         }
         if (!isSame && !pending.hasOpen()) {
-            dueAtOnce(pending);
+            PendingRows.dueAtOnce(pending);
         }
         if ((digest.isEmpty() || pending.getVacates()) && pending.getLeft() == 0) {
             pending.setLeft(continues ? Math.max(pending.getSince(), cursor.getSequence() + 1) : 1);
         }
         stages.compared(pending, digest, last);
-        records.putPending(path, setRemoved(pending, digest.isEmpty()));
+        records.putPending(path, PendingRows.setRemoved(pending, digest.isEmpty()));
     }
 
     /**
@@ -332,19 +342,5 @@ final class HeadComparison {
             Timeline.Point first = timeline.firstWith(lowest, state -> !state.isSameFor(path, last));
             pending.setSince(first.sequence()).setSinceTime(first.time());
         }
-    }
-
-    /** Ends a backoff, and the wait after a permanent failure or drift. */
-    static Pending.Builder dueAtOnce(Pending.Builder pending) {
-        if (pending.getDrifted()) {
-            pending.clearError();
-        }
-        return pending.clearAttempts().clearNextTry().clearWaits().clearDrifted();
-    }
-
-    static Pending.Builder setRemoved(Pending.Builder pending, boolean isRemoved) {
-        return isRemoved == pending.getRemoved()
-                ? pending
-                : pending.setRemoved(isRemoved).setCountsAsRemoval(isRemoved);
     }
 }

@@ -19,6 +19,10 @@ import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Lineage;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Holds;
@@ -45,19 +49,12 @@ public final class Ledger {
         ConfigView of(CommitObject commit, Tree tree, @Nullable ReadHooks hooks);
     }
 
-    /** Source of the second parents that merges with a deadline lack, which a higher package records. */
-    @FunctionalInterface
-    public interface Merges {
-        /** Returns the merged commits by the commits that have brought them. */
-        Map<BlobId, BlobId> read();
-    }
-
     private static final int STATES_KEPT = 3;
 
     private final Repository repository;
     private final Branches branches;
     private final Views views;
-    private final Merges merges;
+    private final Lineage.Merges merges;
     private final String name;
     private final LedgerSubject subject;
     private final SideBranch<Records> side;
@@ -75,7 +72,13 @@ public final class Ledger {
         }
     });
 
-    Ledger(Repository repository, Branches branches, Views views, Merges merges, String name, LedgerSubject subject) {
+    Ledger(
+            Repository repository,
+            Branches branches,
+            Views views,
+            Lineage.Merges merges,
+            String name,
+            LedgerSubject subject) {
         this.repository = repository;
         this.branches = branches;
         this.views = views;

@@ -3,6 +3,11 @@ package io.revtree.internal.workflow.ledger;
 import com.google.protobuf.ByteString;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Lineage;
+import io.revtree.internal.workflow.due.PendingRows;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.ledger.LedgerProtos.Applied;
@@ -245,7 +250,7 @@ public final class LedgerEdit {
         if (call.isRemoved()
                 && (old.getOpen().getAgain() || (isMove && old.getMovedTo().isEmpty()))) {
             // The path keeps its device and its states: for a retry, or because the move that spared the device is off.
-            records.putPending(path, HeadComparison.dueAtOnce(old.toBuilder().clearOpen()));
+            records.putPending(path, PendingRows.dueAtOnce(old.toBuilder().clearOpen()));
             return;
         }
         if (wipes(call)) {
@@ -283,7 +288,7 @@ public final class LedgerEdit {
         if (repeats || isHalfDone || old.getTakeBack() >= firstAfter(call)) {
             pending.setTakeBack(old.getTakeBack());
         }
-        if (isHalfDone ? !isSame || Handovers.isInvolved(pending) : repeats && isSame) {
+        if (isHalfDone ? !isSame || PendingRows.isInvolved(pending) : repeats && isSame) {
             stages().repeats(pending, old.getStage(), call.path());
         } else {
             stages().succeeded(pending, old.getStage(), path);
@@ -294,12 +299,13 @@ public final class LedgerEdit {
         if (repeats) {
             pending.setUncertain(true);
         }
-        if (repeats || isHalfDone || (isSame && Handovers.isInvolved(pending))) {
+        if (repeats || isHalfDone || (isSame && PendingRows.isInvolved(pending))) {
             pending.setSince(old.getSince()).setSinceTime(old.getSinceTime());
         } else if (!isSame) {
             comparison.dueSince(pending, path, result, firstAfter(call));
         }
-        records.putPending(path, isSame && !pending.getUncertain() && !Handovers.isInvolved(pending) ? null : pending);
+        records.putPending(
+                path, isSame && !pending.getUncertain() && !PendingRows.isInvolved(pending) ? null : pending);
     }
 
     /**
@@ -330,7 +336,7 @@ public final class LedgerEdit {
                 || !call.destination().equals(old.getMovedTo())
                 || (old.getTakeBack() > 0 && old.getTakeBack() >= firstAfter(call))) {
             comparison.hurry(pending, call.path(), result, firstAfter(call));
-            HeadComparison.dueAtOnce(pending);
+            PendingRows.dueAtOnce(pending);
         } else if (backoff == null) {
             if (pending.getWipes()) {
                 repeatAdditions(old);
@@ -421,7 +427,7 @@ public final class LedgerEdit {
 
     /** Makes a target due at once, whatever the tree does next and however its open call ends. */
     void makeDue(String path) {
-        Pending.Builder pending = HeadComparison.dueAtOnce(uncertain(path));
+        Pending.Builder pending = PendingRows.dueAtOnce(uncertain(path));
         if (pending.hasOpen()) {
             pending.getOpenBuilder().setAgain(true);
         }

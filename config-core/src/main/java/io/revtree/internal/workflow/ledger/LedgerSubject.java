@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.workflow.due.Records;
 import io.revtree.ledger.LedgerProtos.HeaderOrBuilder;
 
 /**

@@ -26,8 +26,19 @@ import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Lineage;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.Workflow;
+import io.revtree.internal.workflow.report.LedgerReport;
+import io.revtree.internal.workflow.report.MigrationCheck;
+import io.revtree.internal.workflow.report.Progress;
+import io.revtree.internal.workflow.report.ReachedTargets;
+import io.revtree.internal.workflow.report.RolloutConditions;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.status.Arrival;
@@ -67,7 +78,7 @@ public final class Ledgers implements Reconcilers, Workflow {
     /** The nodes that exist as targets for the caller. */
     private final NodeSet visible;
 
-    private volatile Ledger.Merges merges = Map::of;
+    private volatile Lineage.Merges merges = Map::of;
 
     public Ledgers(Repository repository, Branches branches, Ledger.Views views) {
         this(repository, branches, views, new ConcurrentHashMap<>(), NodeSet.ALL);
@@ -94,7 +105,7 @@ public final class Ledgers implements Reconcilers, Workflow {
     }
 
     /** Lets moves be traced through merges with a deadline. Call it before any other method. */
-    public void traceThrough(Ledger.Merges source) {
+    public void traceThrough(Lineage.Merges source) {
         merges = source;
     }
 

@@ -1,5 +1,7 @@
 package io.revtree.internal.workflow.ledger;
 
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.RolloutReport;
 import io.revtree.internal.workflow.rollout.Roster;

@@ -2,6 +2,10 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.due.WaveField;
 import io.revtree.internal.workflow.rollout.CallWindow;
 import io.revtree.internal.workflow.rollout.RolloutReport;
 import io.revtree.internal.workflow.rollout.WaveSizes;

@@ -2,6 +2,10 @@ package io.revtree.internal.workflow.ledger;
 
 import com.google.protobuf.ByteString;
 import io.revtree.InvalidPathException;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.due.WaveField;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.Roster;

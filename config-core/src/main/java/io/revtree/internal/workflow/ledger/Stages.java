@@ -3,6 +3,11 @@ package io.revtree.internal.workflow.ledger;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.internal.tree.object.Envelope;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.PendingRows;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Resealer;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Roster;
 import io.revtree.ledger.LedgerProtos.Cursor;
@@ -106,7 +111,7 @@ final class Stages {
                 forgetIfGone(path);
             } else if (unit.stream().noneMatch(Pending::hasOpen)) {
                 unit.subList(1, unit.size()).forEach(row -> partners.add(Records.path(row)));
-                if (!isOnlyQueued(unit.get(0))) {
+                if (!PendingRows.isOnlyQueued(unit.get(0))) {
                     follow(unit);
                 }
                 due.add(path);
@@ -121,11 +126,6 @@ final class Stages {
                 releaseUncalled(rollout);
             }
         }
-    }
-
-    /** Returns whether the stage of a target is up to date, whatever the head has. */
-    static boolean isOnlyQueued(Pending row) {
-        return Roster.isQueued(row) && row.getStage().getExemptState().isEmpty() && !Handovers.isInvolved(row);
     }
 
     /** A path without a device can prove no correction. A removal that has failed the check can, by its revert. */

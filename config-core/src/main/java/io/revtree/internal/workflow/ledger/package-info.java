@@ -1,5 +1,5 @@
 /**
- * The records of reconcilers: which targets are applied, which are due and why. See docs/format.md, chapter 9. This package calls no
+ * The transactions on the records of reconcilers: comparisons, calls and roll-outs. Start at {@code LedgerEdit}. This package calls no
  * device and starts no thread; {@code config-reconciler} does, and is the only other module that may use it.
  */
 @NullMarked

@@ -5,7 +5,7 @@ import io.revtree.ConfigView;
 import io.revtree.FieldValue;
 import io.revtree.FoundNode;
 import io.revtree.PageRequest;
-import io.revtree.internal.workflow.ledger.Read;
+import io.revtree.internal.workflow.due.Read;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

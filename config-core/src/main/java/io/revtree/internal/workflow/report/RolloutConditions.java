@@ -1,10 +1,14 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import io.revtree.ConfigPath;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.tree.walk.Moves;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.due.WaveField;
 import io.revtree.internal.workflow.rollout.CallWindow;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.RolloutReport;
@@ -32,7 +36,7 @@ import java.util.Set;
  *
  * @param name that of the reconciler
  */
-record RolloutConditions(String name, Records records, Holds holds) {
+public record RolloutConditions(String name, Records records, Holds holds) {
 
     /** Refuses to move a held target, whose new path would have to share its wave. The records must be at the head. */
     void admitMove(ConfigPath from, String vacated) {
@@ -47,7 +51,7 @@ record RolloutConditions(String name, Records records, Holds holds) {
     }
 
     /** Refuses a deadline that a change would miss even if its calls and checks took no time, and no other roll-out were in its way. */
-    void admitDeadline(Step change, Duration within, Instant now) {
+    public void admitDeadline(Step change, Duration within, Instant now) {
         Policy policy = holds.staging().getPolicy();
         CallWindow window = CallWindow.parse(policy.getWindow());
         Set<String> targets = change.madeDue(records, reader -> reader.getUntil() == 0);

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ public record Progress(
         boolean isHalted) {
 
     /** The answer of a reconciler that cannot tell, which leaves the commit to its deadline. */
-    static final Progress UNKNOWN = new Progress(false, false, null, null);
+    public static final Progress UNKNOWN = new Progress(false, false, null, null);
 
     public Progress(boolean madeAnyDue, boolean isApplied, @Nullable String failedTarget, @Nullable String error) {
         this(madeAnyDue, isApplied, failedTarget, error, false);

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The first-parent history below one head, by sequence. Pruned commits make its answers more cautious. Not thread-safe. */
-final class Timeline {
+public final class Timeline {
 
     private static final int STATES_KEPT_MAX = 1_024;
 
@@ -31,24 +31,24 @@ final class Timeline {
     private final Map<Long, List<Step>> recodings = new HashMap<>();
     private final Map<Long, List<Step>> rollbackSteps = new HashMap<>();
 
-    Timeline(Repository repository, CommitState head) {
+    public Timeline(Repository repository, CommitState head) {
         this.repository = repository;
         this.head = head;
     }
 
-    CommitState head() {
+    public CommitState head() {
         return head;
     }
 
     /** A commit that may be pruned, with its time or that of a later one. */
-    record Point(long sequence, long time) {}
+    public record Point(long sequence, long time) {}
 
     /**
      * Finds by bisection a commit that has a property, and whose parent does not. The head must have it.
      *
      * @param lowest the first sequence that can have the property; the answer is the lowest possible one if history is missing
      */
-    Point firstWith(long lowest, Predicate<CommitState> property) {
+    public Point firstWith(long lowest, Predicate<CommitState> property) {
         long low = Math.min(lowest, head.commit().sequence());
         CommitObject high = head.commit();
         while (low < high.sequence()) {
@@ -70,7 +70,7 @@ final class Timeline {
     }
 
     /** Returns the sequence of the first commit that is a given one or has merged it; -1 if the branch does not contain it. */
-    long arrivalOf(CommitObject commit) {
+    public long arrivalOf(CommitObject commit) {
         Commits commits = repository.commits();
         if (commits.isFirstParentAncestor(commit, head.commit())) {
             return commit.sequence();
@@ -111,13 +111,13 @@ final class Timeline {
     }
 
     /** Returns the commits after a sequence that roll others back and can still be read, oldest first. */
-    List<Step> rollbackStepsAfter(long sequence) {
+    public List<Step> rollbackStepsAfter(long sequence) {
         return rollbackSteps.computeIfAbsent(
                 searchedAfter(sequence), after -> stepsAfter(after, commit -> commit.rollsBack() > 0));
     }
 
     /** Returns the commits after a sequence that roll others back, by the sequences of those others. */
-    Map<Long, CommitObject> rollbacksAfter(long sequence) {
+    public Map<Long, CommitObject> rollbacksAfter(long sequence) {
         Map<Long, CommitObject> found = new HashMap<>();
         commitsAfter(searchedAfter(sequence), commit -> commit.rollsBack() > 0)
                 .forEach(commit -> found.put(commit.rollsBack(), commit));
@@ -157,16 +157,14 @@ final class Timeline {
     }
 
     /** Returns the change of one commit; null if it or its parent was pruned. */
-    @Nullable
-    Step stepTo(long sequence) {
+    public @Nullable Step stepTo(long sequence) {
         CommitState after = at(sequence);
         CommitState before = after == null ? null : at(sequence - 1);
         return after == null || before == null ? null : new Step(before, after);
     }
 
     /** Returns the state of a commit; null if it was pruned. */
-    @Nullable
-    CommitState at(long sequence) {
+    public @Nullable CommitState at(long sequence) {
         if (states.size() >= STATES_KEPT_MAX) {
             states.clear();
         }

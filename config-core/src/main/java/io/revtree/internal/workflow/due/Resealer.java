@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -25,19 +25,19 @@ import java.util.function.Function;
  * Carries results across a rekeying, the marking of a secret, or the rewrite of a migration. Such a commit changes bytes and no value, so
  * it makes no target due, and the records must not keep what it replaced. Not thread-safe.
  */
-final class Resealer {
+public final class Resealer {
 
     /** The digest of a state that no rewrite has converted. Its own digest could be that of other values now. */
     private static final ByteString OF_OTHER_ERA = ByteString.copyFromUtf8("~");
 
-    static final String REMOVED_TEXT = "the text was removed, because secrets have been marked since";
+    public static final String REMOVED_TEXT = "the text was removed, because secrets have been marked since";
 
     private final Repository repository;
     private final Timeline timeline;
 
     private boolean hasSealed;
 
-    Resealer(Repository repository, Timeline timeline) {
+    public Resealer(Repository repository, Timeline timeline) {
         this.repository = repository;
         this.timeline = timeline;
     }
@@ -48,7 +48,7 @@ final class Resealer {
      * @param sequence that of the commit which the digests are true for; negative if the head does not descend from it
      * @param era that of the same commit
      */
-    void translateDigests(String path, Result.Builder result, long sequence, int era) {
+    public void translateDigests(String path, Result.Builder result, long sequence, int era) {
         result.setDigest(
                 translated(result.getDigest(), ConfigPath.parse(path), state -> state.digest(path), sequence, era));
         List<ReadDigest.Builder> reads = new ArrayList<>(result.getReadsBuilderList());
@@ -64,7 +64,7 @@ final class Resealer {
         }
     }
 
-    ByteString translated(
+    public ByteString translated(
             ByteString old, ConfigPath place, Function<CommitState, ByteString> digests, long sequence, int era) {
         ByteString digest = old;
         int reached = era;
@@ -84,7 +84,7 @@ final class Resealer {
     }
 
     /** Converts the applied state of a result from an era, and notes that its driver has not confirmed it in that form. */
-    void rewriteCopy(String path, Result.Builder result, int era) {
+    public void rewriteCopy(String path, Result.Builder result, int era) {
         CommitState head = timeline.head();
         if (era > head.era()) {
             result.clearApplied();
@@ -100,7 +100,7 @@ final class Resealer {
      *
      * @param isApplied true if the head has that state, whose texts then need no key
      */
-    void sealCopy(String path, Result.Builder result, boolean isApplied) {
+    public void sealCopy(String path, Result.Builder result, boolean isApplied) {
         CommitState head = timeline.head();
         TreeSecrets secrets = repository.secrets().of(head.commit().schema());
         if (secrets == null || !result.hasApplied()) {
@@ -115,7 +115,7 @@ final class Resealer {
     }
 
     /** Returns a pending target of an earlier cursor with the types and the sealing of the head. */
-    Pending.Builder sealed(Pending row, Cursor earlier) {
+    public Pending.Builder sealed(Pending row, Cursor earlier) {
         BlobId schema = RecordIds.id(earlier.getSchema());
         String path = Records.path(row);
         Pending.Builder next = row.toBuilder()
@@ -126,7 +126,7 @@ final class Resealer {
     }
 
     /** Returns a copy of a target from an era with the types and the sealing of the head. */
-    ByteString sealed(String path, ByteString copy, int era) {
+    public ByteString sealed(String path, ByteString copy, int era) {
         ByteString content = timeline.head().rewritten(path, copy, era);
         TreeSecrets secrets = repository.secrets().of(timeline.head().commit().schema());
         ByteString sealed = secrets == null || content.isEmpty() ? content : sealed(secrets, path, content);
@@ -143,12 +143,12 @@ final class Resealer {
     }
 
     /** Returns an error of a call under a schema as it may be recorded. It can quote a value that has become a secret since. */
-    String error(String text, BlobId schema) {
+    public String error(String text, BlobId schema) {
         return marksSecrets(schema) ? REMOVED_TEXT + "; retry the target to see a new one" : text;
     }
 
     /** Returns whether the head has secrets that an earlier schema lacks, so that the caller must remove its texts from that time. */
-    boolean marksSecrets(BlobId schema) {
+    public boolean marksSecrets(BlobId schema) {
         Set<String> secrets = timeline.head().schema().secretFields();
         try {
             if (secrets.isEmpty()
@@ -163,7 +163,7 @@ final class Resealer {
     }
 
     /** Returns whether a copy or an error was replaced, so that the history of the side branch has texts that should go. */
-    boolean hasSealed() {
+    public boolean hasSealed() {
         return hasSealed;
     }
 }

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -40,10 +40,13 @@ import org.jspecify.annotations.Nullable;
  * One state of a reconciler's side branch, with edits in memory. It keeps the index of readers and the counts of the brakes in step
  * with the records. Only reads are thread-safe.
  */
-final class Records {
+public final class Records {
 
     /** Longest path or read within a key. Two of them fit into one key, at three bytes a character. */
     static final int CHARS_MAX = 600;
+
+    /** Most different reads of one call. */
+    public static final int READS_MAX = 10_000;
 
     private static final int SHORTENED_CHARS = 500;
 
@@ -67,7 +70,7 @@ final class Records {
 
     private boolean savesCursor;
 
-    Records(Tree tree) {
+    public Records(Tree tree) {
         this.tree = tree;
         this.stored = (Header) tree.root().message();
         this.header = stored.toBuilder();
@@ -78,49 +81,49 @@ final class Records {
         this.roster = new Roster(header, members, Records::key);
     }
 
-    Header.Builder header() {
+    public Header.Builder header() {
         return header;
     }
 
     /** Returns the id of the side tree without the edits. */
-    BlobId storedId() {
+    public BlobId storedId() {
         return tree.id();
     }
 
-    boolean isRegistered() {
+    public boolean isRegistered() {
         return !header.getPattern().isEmpty();
     }
 
-    boolean hasAgents() {
+    public boolean hasAgents() {
         return header.hasAgents();
     }
 
     /** Returns the features that a program must know to act on these records, sorted. */
-    List<String> features() {
+    public List<String> features() {
         return Stream.of(hasAgents() ? SchemaBody.AGENTS : null, hasWaves() ? SchemaBody.ROLLOUTS : null)
                 .filter(Objects::nonNull)
                 .toList();
     }
 
     /** Returns whether the pause, if there is one, lets urgent targets pass. Only that of a brake does. */
-    boolean passesUrgent() {
+    public boolean passesUrgent() {
         return switch (header.getPause()) {
             case NONE, FAILURES, REMOVALS -> true;
             case OPERATOR, COPY, UNRECOGNIZED -> false;
         };
     }
 
-    boolean isPaused(Pending row) {
-        return header.getPause() != Header.Pause.NONE && !(isUrgent(row) && passesUrgent());
+    public boolean isPaused(Pending row) {
+        return header.getPause() != Header.Pause.NONE && !(PendingRows.isUrgent(row) && passesUrgent());
     }
 
     /** Lets a move of the cursor count as an edit. */
-    void saveCursor() {
+    public void saveCursor() {
         savesCursor = true;
     }
 
     /** Returns whether there is an edit. A move of the cursor alone is none, because the next comparison repeats it. */
-    boolean isEdited() {
+    public boolean isEdited() {
         Header.Builder other = header.clone();
         if (!savesCursor
                 && stored.hasCursor()
@@ -134,7 +137,7 @@ final class Records {
     }
 
     /** Returns the side tree with the edits. */
-    Tree toTree() {
+    public Tree toTree() {
         if (!isEdited()) {
             return tree;
         }
@@ -160,11 +163,11 @@ final class Records {
         return path.substring(0, SHORTENED_CHARS - (Character.isLowSurrogate(path.charAt(SHORTENED_CHARS)) ? 1 : 0));
     }
 
-    static String path(Result row) {
+    public static String path(Result row) {
         return row.getPath().isEmpty() ? row.getKey() : row.getPath();
     }
 
-    static String path(Pending row) {
+    public static String path(Pending row) {
         return row.getPath().isEmpty() ? row.getKey() : row.getPath();
     }
 
@@ -175,21 +178,20 @@ final class Records {
 
     // Results
 
-    long resultCount() {
+    public long resultCount() {
         return results.size();
     }
 
-    @Nullable
-    Result result(String path) {
+    public @Nullable Result result(String path) {
         return results.get(key(path));
     }
 
-    Stream<Result> results() {
+    public Stream<Result> results() {
         return results.all();
     }
 
     /** Returns the results whose paths begin with a prefix and follow a path, which may be empty. */
-    Stream<Result> results(String prefix, String after) {
+    public Stream<Result> results(String prefix, String after) {
         return results.range(beginning(prefix), key(after))
                 .filter(row -> path(row).startsWith(prefix));
     }
@@ -200,7 +202,7 @@ final class Records {
      *
      * @param firstAfter the sequence after that of the call's commit; 0 if it is unknown
      */
-    void putResult(String path, Result.@Nullable Builder result, long firstAfter) {
+    public void putResult(String path, Result.@Nullable Builder result, long firstAfter) {
         String key = key(path);
         Result old = Objects.requireNonNullElse(results.get(key), Result.getDefaultInstance());
         Pending row = pending.get(key);
@@ -219,7 +221,7 @@ final class Records {
             }
         }
         dropped.addAll(unused);
-        if (result != null && result.getFailed() && dropped.size() <= Assignment.READS_MAX) {
+        if (result != null && result.getFailed() && dropped.size() <= READS_MAX) {
             // The device of a removed target will get no later value, so later commits must not wait for it.
             UnaryOperator<Reader.Builder> edit = result.getDigest().isEmpty()
                     ? entry -> entry.getUntil() > 0 ? entry : entry.setUntil(Math.max(1, firstAfter))
@@ -239,7 +241,7 @@ final class Records {
     }
 
     /** Replaces a result by one with the same reads. */
-    void replaceResult(Result.Builder result) {
+    public void replaceResult(Result.Builder result) {
         results.putUnchecked(result.getKey(), result.build());
     }
 
@@ -253,7 +255,7 @@ final class Records {
     }
 
     /** Returns the reads of the last successful call. */
-    static List<ReadDigest> appliedReads(Result row) {
+    public static List<ReadDigest> appliedReads(Result row) {
         return row.getFailed() ? row.getApplied().getReadsList() : row.getReadsList();
     }
 
@@ -272,16 +274,16 @@ final class Records {
     // Additions. One that overtakes a failing or braked removal may be of the same device.
 
     /** Notes that the first call of a target begins. */
-    void beginAddition(Pending row) {
+    public void beginAddition(Pending row) {
         header.setAdded(Math.max(header.getAdded(), row.getMovedFrom().isEmpty() ? added(row) : row.getAdded()));
     }
 
-    boolean hasBegunAdditionSince(long sequence) {
+    public boolean hasBegunAdditionSince(long sequence) {
         return header.getAdded() >= sequence;
     }
 
     /** Returns the targets whose nodes were added at or after a sequence, if any such addition has begun. */
-    Stream<String> addedSince(long sequence) {
+    public Stream<String> addedSince(long sequence) {
         if (!hasBegunAdditionSince(sequence)) {
             return Stream.empty();
         }
@@ -293,7 +295,7 @@ final class Records {
     }
 
     /** Notes that a target has its node again, so that a removal which is pending by then may be of the same device. */
-    void countAsAdded(String path, long sequence) {
+    public void countAsAdded(String path, long sequence) {
         Result result = result(path);
         if (result != null) {
             replaceResult(result.toBuilder().setAdded(sequence));
@@ -306,7 +308,7 @@ final class Records {
     }
 
     /** Returns the sequence at which the node of a target without a result was added. */
-    static long added(PendingOrBuilder row) {
+    public static long added(PendingOrBuilder row) {
         return Math.max(row.getSince(), row.getAdded());
     }
 
@@ -314,7 +316,7 @@ final class Records {
      * Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. The pending removals, and the
      * additions that may overtake one of them, all count as changes of the commit 1.
      */
-    void forgetSequences() {
+    public void forgetSequences() {
         long oldestRemoval = pending()
                 .mapToLong(Pending::getLeft)
                 .filter(left -> left > 0)
@@ -349,7 +351,7 @@ final class Records {
     }
 
     /** Pauses the reconciler and makes all targets due, since these records do not tell what the devices have. */
-    void markAsCopy(long now) {
+    public void markAsCopy(long now) {
         header.setPause(Header.Pause.COPY).clearPausedBy();
         roster.rollouts().forEach(roster::end);
         Stream.concat(pending().map(Records::path), results().map(Records::path))
@@ -366,23 +368,22 @@ final class Records {
                                 .setMovedFrom(old.getMovedFrom())
                                 .addAllStrays(old.getStraysList());
                     }
-                    putPending(path, HeadComparison.setRemoved(due, old != null && old.getRemoved()));
+                    putPending(path, PendingRows.setRemoved(due, old != null && old.getRemoved()));
                 });
     }
 
     // Pending targets
 
-    @Nullable
-    Pending pending(String path) {
+    public @Nullable Pending pending(String path) {
         return pending.get(key(path));
     }
 
-    Stream<Pending> pending() {
+    public Stream<Pending> pending() {
         return pending.all();
     }
 
     /** Sets a target as pending, after its result was set; null for one that is applied or gone. */
-    void putPending(String path, Pending.@Nullable Builder state) {
+    public void putPending(String path, Pending.@Nullable Builder state) {
         String key = key(path);
         Pending old = pending.get(key);
         if (hasWaves() && state != null && !state.hasStage()) {
@@ -396,7 +397,7 @@ final class Records {
                         .build();
         header.setFailures(header.getFailures() + difference(old, row, Pending::getCountsAsFailure));
         header.setRemovals(header.getRemovals() + difference(old, row, Pending::getCountsAsRemoval));
-        header.setUrgent(header.getUrgent() + difference(old, row, Records::isUrgent));
+        header.setUrgent(header.getUrgent() + difference(old, row, PendingRows::isUrgent));
         header.setFetched(header.getFetched()
                 + difference(old, row, each -> each.getOpen().hasFetched()));
         pending.putUnchecked(key, row);
@@ -406,22 +407,17 @@ final class Records {
         }
     }
 
-    /** Returns whether no brake holds a target. Its removal by any other commit than the one that rolls back is held as ever. */
-    static boolean isUrgent(Pending row) {
-        return row.getTakeBack() > 0 && !row.getCountsAsRemoval();
-    }
-
     private static int difference(@Nullable Pending old, @Nullable Pending row, Function<Pending, Boolean> counts) {
         return (row != null && counts.apply(row) ? 1 : 0) - (old != null && counts.apply(old) ? 1 : 0);
     }
 
     /** Passes on the pending targets that differ from those of earlier records, as the old record and the new one. */
-    void pendingSince(@Nullable Records earlier, BiConsumer<@Nullable Pending, @Nullable Pending> changes) {
+    public void pendingSince(@Nullable Records earlier, BiConsumer<@Nullable Pending, @Nullable Pending> changes) {
         pending.changesSince(earlier == null ? null : earlier.pending, (old, row) -> changes.accept(old, row));
     }
 
     /** Returns the paths of the first targets at or below a place that follow a path, which may be empty. */
-    List<String> targetsAt(String place, String after, boolean isPendingOnly, long limit) {
+    public List<String> targetsAt(String place, String after, boolean isPendingOnly, long limit) {
         String prefix = place.equals("/") ? place : place + "/";
         Stream<String> own = Stream.of(place)
                 .filter(path -> compare(path, after) > 0)
@@ -439,20 +435,20 @@ final class Records {
 
     // Roll-outs
 
-    boolean hasWaves() {
+    public boolean hasWaves() {
         return header.hasStaging();
     }
 
-    Roster roster() {
+    public Roster roster() {
         return roster;
     }
 
-    Holds holds(long now) {
+    public Holds holds(long now) {
         return new Holds(header.getStaging(), CommitObject.instant(now));
     }
 
     /** Sets the policy; null removes it with all roll-outs. */
-    void setPolicy(@Nullable Policy policy) {
+    public void setPolicy(@Nullable Policy policy) {
         boolean hadWaves = hasWaves();
         if (policy == null) {
             roster.rollouts().forEach(roster::end);
@@ -466,7 +462,7 @@ final class Records {
     }
 
     /** Gives the present record of a pending target a stage that is up to date. */
-    void putStage(Pending old, Stage.Builder stage) {
+    public void putStage(Pending old, Stage.Builder stage) {
         Stage next = stage.build();
         if (!next.equals(old.getStage())) {
             Pending row = old.toBuilder().setStage(next).build();
@@ -477,11 +473,11 @@ final class Records {
 
     private void noteEdited(String path, @Nullable Pending old, @Nullable Pending row) {
         if (row == null
-                || !Stages.isOnlyQueued(row)
+                || !PendingRows.isOnlyQueued(row)
                 || header.getStagingOrBuilder().getRolloutsCount() > 0) {
             edited.add(path);
         }
-        if (old != null && Handovers.isInvolved(old)) {
+        if (old != null && PendingRows.isInvolved(old)) {
             Stream.of(old.getMovedFrom(), old.getMovedTo())
                     .filter(other -> !other.isEmpty())
                     .forEach(edited::add);
@@ -489,7 +485,7 @@ final class Records {
     }
 
     /** Returns the targets that {@link #putPending} has edited since the last call, with their partners in moves; none without waves. */
-    Set<String> takeEdited() {
+    public Set<String> takeEdited() {
         Set<String> taken = edited;
         edited = new LinkedHashSet<>();
         return taken;
@@ -498,13 +494,13 @@ final class Records {
     // The index of readers
 
     /** Returns the sequence after that of the first commit at which a target made a read; 0 if it is unknown. */
-    long readFrom(String read, String path) {
+    public long readFrom(String read, String path) {
         Reader entry = readers.get(read + BEFORE_TARGET + key(path));
         return entry == null ? 0 : entry.getFrom();
     }
 
     /** Returns the different recorded reads whose texts begin with a prefix. Their readers are not visited. */
-    Stream<Read> reads(String prefix) {
+    public Stream<Read> reads(String prefix) {
         if (prefix.length() > CHARS_MAX) {
             return Stream.empty();
         }
@@ -519,7 +515,7 @@ final class Records {
     }
 
     /** Returns the paths of the targets that have made a read, for some entries of the index. */
-    Stream<String> readersOf(Read read, Predicate<Reader> counts) {
+    public Stream<String> readersOf(Read read, Predicate<Reader> counts) {
         String prefix = read.text() + BEFORE_TARGET;
         return readers.range(prefix, prefix)
                 .filter(counts)

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.ByteString;
 import io.revtree.internal.tree.diff.TreeDiff;
@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The change from one commit of a branch to a later one, with both trees in one context. Thread-safe. */
-record Step(CommitState before, CommitState after) {
+public record Step(CommitState before, CommitState after) {
 
-    long sequence() {
+    public long sequence() {
         return after.commit().sequence();
     }
 
     /** Returns the targets that may have become due, without reading their nodes. The cost follows the change. */
-    Set<String> affected(Records records) {
+    public Set<String> affected(Records records) {
         return targets(records, path -> true, reader -> reader.getUntil() == 0);
     }
 
@@ -27,7 +27,7 @@ record Step(CommitState before, CommitState after) {
      *
      * @param counts selects the entries in the index of readers
      */
-    Set<String> madeDue(Records records, Predicate<Reader> counts) {
+    public Set<String> madeDue(Records records, Predicate<Reader> counts) {
         return targets(records, path -> changes(path, null), counts);
     }
 
@@ -46,12 +46,12 @@ record Step(CommitState before, CommitState after) {
     }
 
     /** Returns whether the node of a target differs, or the result of a read that a call has made. */
-    boolean changes(String target, @Nullable ResultOrBuilder call) {
+    public boolean changes(String target, @Nullable ResultOrBuilder call) {
         return differ(before.digest(target), after.digest(target))
                 || (call != null && call.getReadsList().stream().anyMatch(read -> changes(new Read(read.getRead()))));
     }
 
-    boolean changes(Read read) {
+    public boolean changes(Read read) {
         return differ(before.digest(read), after.digest(read));
     }
 
@@ -59,7 +59,7 @@ record Step(CommitState before, CommitState after) {
         return !one.equals(other) || one.equals(Read.DAMAGED);
     }
 
-    boolean removes(String target) {
+    public boolean removes(String target) {
         return after.digest(target).isEmpty() && !before.digest(target).isEmpty();
     }
 }

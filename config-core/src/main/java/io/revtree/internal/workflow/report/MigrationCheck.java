@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import io.revtree.ConfigPath;
 import io.revtree.FaultKind;
@@ -17,6 +17,11 @@ import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.util.HashMap;
@@ -36,7 +41,7 @@ import java.util.stream.Stream;
  * @param start the head with the types of that state, for a comparison of bytes
  * @param renames tells whether the JSON of a type has other names after the commit
  */
-record MigrationCheck(
+public record MigrationCheck(
         CommitState before,
         CommitState after,
         Tree start,
@@ -44,7 +49,7 @@ record MigrationCheck(
         BiPredicate<NodeType, NodeType> renames) {
 
     /** Prepares the check of a commit with a tree and a schema on a head. */
-    static MigrationCheck of(Repository repository, Branch branch, BranchHead head, Tree tree, BlobId schema) {
+    public static MigrationCheck of(Repository repository, Branch branch, BranchHead head, Tree tree, BlobId schema) {
         CommitObject parent = head.commit();
         TreeContext types = repository.storedContext(schema);
         Tree before = branch.treeOf(head, repository.storedContext(parent.schema()));
@@ -72,7 +77,7 @@ record MigrationCheck(
     }
 
     /** Throws {@link ReconcilerException} unless the reconciler with some records allows the commit. */
-    void admit(String name, Records records) {
+    public void admit(String name, Records records) {
         TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
         if (losesTargets(pattern, records)) {
             throw new ReconcilerException(

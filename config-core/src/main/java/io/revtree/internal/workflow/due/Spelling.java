@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.key.Key;
@@ -8,12 +8,12 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** The translation of paths between two versions of a schema, whose names of fields and of enum values may differ. */
-final class Spelling {
+public final class Spelling {
 
     private Spelling() {}
 
     /** Returns the path that one schema gives to a node or a container of another; null if either lacks it. */
-    static @Nullable ConfigPath translate(ConfigPath path, NodeType from, NodeType to) {
+    public static @Nullable ConfigPath translate(ConfigPath path, NodeType from, NodeType to) {
         ConfigPath translated = ConfigPath.ROOT;
         NodeType source = from;
         NodeType target = to;

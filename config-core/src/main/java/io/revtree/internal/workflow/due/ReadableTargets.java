@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.proto.schema.ChildField;
@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The listing of the targets in a damaged tree. It reads no target, and goes on behind a damaged object. For one use by one thread. */
-final class ReadableTargets {
+public final class ReadableTargets {
 
     private boolean isComplete = true;
 
     private ReadableTargets() {}
 
     /** Passes on the paths of the targets, and returns false if damage may hide further ones. */
-    static boolean list(TargetPattern pattern, Tree tree, Consumer<String> targets) {
+    public static boolean list(TargetPattern pattern, Tree tree, Consumer<String> targets) {
         ReadableTargets listing = new ReadableTargets();
         listing.enter(PatternScope.ofRoot(pattern.pattern(), path -> targets.accept(path.toString())), tree::root);
         return listing.isComplete;

@@ -1,7 +1,12 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.Timeline;
+import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
@@ -13,37 +13,37 @@ import org.jspecify.annotations.Nullable;
  *
  * @param root the state of the tree's root in the set of the caller's nodes; null for a caller who has all
  */
-record VisibleTargets(@Nullable SetState root) {
+public record VisibleTargets(@Nullable SetState root) {
 
-    static final VisibleTargets ALL = new VisibleTargets(null);
+    public static final VisibleTargets ALL = new VisibleTargets(null);
 
     private static final int PLACES_MAX = 10_000;
     private static final int PAGE = 1_000;
 
-    boolean isAll() {
+    public boolean isAll() {
         return root == null;
     }
 
     /** Returns whether the caller has the own fields of a node. */
-    boolean has(String path) {
+    public boolean has(String path) {
         SetState state = at(path);
         return root == null || (state != null && state.has());
     }
 
     /** Returns whether the caller has a node with all below it, any of which an error of its call can quote. */
-    boolean hasWhole(String path) {
+    public boolean hasWhole(String path) {
         SetState state = at(path);
         return root == null || (state != null && state.isAll());
     }
 
     /** Returns whether the caller has anything at or below a path. */
-    boolean hasPart(String path) {
+    public boolean hasPart(String path) {
         SetState state = at(path);
         return root == null || (state != null && !state.isNone());
     }
 
     /** Returns whether a target could be hidden. The answer must not tell whether such a target exists. */
-    boolean mayLackTargets(Records records) {
+    public boolean mayLackTargets(Records records) {
         return !hasWhole(Read.find(records.header().getPattern()).path().toString());
     }
 
@@ -56,7 +56,7 @@ record VisibleTargets(@Nullable SetState root) {
     }
 
     /** Returns the first visible targets as {@link Records#targetsAt} does. Places that the caller has nothing of are not read. */
-    List<String> targetsAt(Records records, String place, String after, boolean isPendingOnly, long limit) {
+    public List<String> targetsAt(Records records, String place, String after, boolean isPendingOnly, long limit) {
         SetState state = at(place);
         if (root == null || state == null || state.isAll()) {
             return root != null && state == null ? List.of() : records.targetsAt(place, after, isPendingOnly, limit);

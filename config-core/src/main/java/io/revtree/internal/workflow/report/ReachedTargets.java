@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import io.revtree.ConfigPath;
 import io.revtree.internal.bridge.Reach;
@@ -11,6 +11,12 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.Moves;
 import io.revtree.internal.util.memory.WorkMemory;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Spelling;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.store.BlobId;
 import java.util.HashMap;
@@ -25,7 +31,7 @@ import java.util.function.Predicate;
  * The search for the targets that one commit makes due, before or after it has landed. It reads the change and the index of readers, and
  * neither results nor pending targets. Thread-safe.
  */
-final class ReachedTargets {
+public final class ReachedTargets {
 
     private static final int HEAP_PER_TARGET_BYTES = 200;
 
@@ -55,7 +61,7 @@ final class ReachedTargets {
     }
 
     /** Returns the search for a landed commit. Throws if its parent was pruned. */
-    static ReachedTargets of(Repository repository, CommitObject commit) {
+    public static ReachedTargets of(Repository repository, CommitObject commit) {
         Version after = stored(repository, commit);
         Version before = commit.sequence() == 0
                 ? new Version(after.tree.emptied(), after.schema)
@@ -64,7 +70,7 @@ final class ReachedTargets {
     }
 
     /** Returns the search for a previewed commit. */
-    static ReachedTargets of(Repository repository, CommitObject head, Candidate commit) {
+    public static ReachedTargets of(Repository repository, CommitObject head, Candidate commit) {
         return new ReachedTargets(
                 repository,
                 head,
@@ -112,7 +118,7 @@ final class ReachedTargets {
      *
      * @param moves the new path by the old path of each node that gets another key
      */
-    Reach count(String reconciler, Records records, NodeSet nodes, Map<String, String> moves) {
+    public Reach count(String reconciler, Records records, NodeSet nodes, Map<String, String> moves) {
         VisibleTargets visible = nodes == NodeSet.ALL
                 ? VisibleTargets.ALL
                 : new VisibleTargets(step.after().tree().rootIn(nodes));

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
@@ -25,7 +25,7 @@ public record Read(String text) {
     static final String AFTER_PATH = "\t";
 
     /** The digest of a read that fails because nothing is there. */
-    static final ByteString ABSENT = ByteString.EMPTY;
+    public static final ByteString ABSENT = ByteString.EMPTY;
 
     /** The digest of a target or a read that needs a damaged object. */
     static final ByteString DAMAGED = ByteString.copyFromUtf8("!");
@@ -67,11 +67,11 @@ public record Read(String text) {
     }
 
     /** Returns the listing of the nodes that a target refers to. It changes only with the target itself, or with the schema. */
-    static Read references(String target) {
+    public static Read references(String target) {
         return of(ConfigPath.parse(target), REFERENCES);
     }
 
-    boolean isOfReferences() {
+    public boolean isOfReferences() {
         return kind().equals(REFERENCES);
     }
 
@@ -83,7 +83,7 @@ public record Read(String text) {
      * Returns a read of a program as it is recorded: with the names of the stored schema, and widened to a node above if it is too
      * long for a key. A path that the stored schema lacks stays as it is, since a later schema may have it.
      */
-    Read canonical(NodeType program, NodeType stored) {
+    public Read canonical(NodeType program, NodeType stored) {
         ConfigPath path = Objects.requireNonNullElse(Spelling.translate(path(), program, stored), path());
         Read read = of(path, kind());
         for (; read.text.length() > Records.CHARS_MAX; path = path.above()) {
@@ -92,7 +92,7 @@ public record Read(String text) {
         return read;
     }
 
-    ConfigPath path() {
+    public ConfigPath path() {
         return ConfigPath.parse(text.substring(0, text.indexOf(AFTER_PATH)));
     }
 
@@ -141,7 +141,7 @@ public record Read(String text) {
                 .map(node -> node.path() + " " + tree.contentId(ConfigPath.parse(node.path()), 0)));
     }
 
-    static ByteString hash(Stream<String> lines) {
+    public static ByteString hash(Stream<String> lines) {
         MessageDigest digest = Envelope.newDigest();
         lines.forEach(line -> digest.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
         return ByteString.copyFrom(digest.digest());

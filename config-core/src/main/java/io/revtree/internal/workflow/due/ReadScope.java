@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import io.revtree.ChangeKind;
 import io.revtree.internal.tree.diff.DiffScope;

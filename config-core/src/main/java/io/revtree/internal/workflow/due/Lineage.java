@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
@@ -26,10 +26,17 @@ import org.jspecify.annotations.Nullable;
  * is examined separately. A merge or a revert can combine a move with edits; its targets are traced through the commits that it sums up.
  * Missing history only makes moves look like removals and additions. Not thread-safe.
  */
-final class Lineage {
+public final class Lineage {
+
+    /** Source of the second parents that merges with a deadline lack, which a higher package records. */
+    @FunctionalInterface
+    public interface Merges {
+        /** Returns the merged commits by the commits that have brought them. */
+        Map<BlobId, BlobId> read();
+    }
 
     /** The destination of a target that has moved or was replaced by a move, and that the head does not have. */
-    static final String GONE = "";
+    public static final String GONE = "";
 
     /** Most commits that are examined separately. Older ones count as one. */
     private static final int STEPS_MAX = 10_000;
@@ -45,13 +52,13 @@ final class Lineage {
     private final Repository repository;
     private final TargetPattern pattern;
     private final CommitState head;
-    private final Ledger.Merges merges;
+    private final Merges merges;
     private final Map<BlobId, Change> traced = new HashMap<>();
 
     private @Nullable Map<BlobId, BlobId> merged;
     private int tracesLeft;
 
-    Lineage(Repository repository, TargetPattern pattern, CommitState head, Ledger.Merges merges) {
+    public Lineage(Repository repository, TargetPattern pattern, CommitState head, Merges merges) {
         this.repository = repository;
         this.pattern = pattern;
         this.head = head;
@@ -59,7 +66,7 @@ final class Lineage {
     }
 
     /** Returns the path at the head, or {@link #GONE}, by the path at an earlier commit, for the places that moves have touched. */
-    Map<String, String> since(CommitObject start) {
+    public Map<String, String> since(CommitObject start) {
         Map<String, String> origins = new HashMap<>();
         Map<String, String> destinations = new TreeMap<>();
         List<CommitObject> commits = commitsFrom(start);

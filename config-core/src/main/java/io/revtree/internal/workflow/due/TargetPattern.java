@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The pattern of a reconciler's targets. Children of a container without keys are never targets: a position identifies no device. */
-record TargetPattern(PathPattern pattern) {
+public record TargetPattern(PathPattern pattern) {
 
-    static TargetPattern parse(String text) {
+    public static TargetPattern parse(String text) {
         PathPattern pattern = PathPattern.parse(text);
         if (pattern.segments().contains(PathPattern.ANY)) {
             throw new InvalidPathException(text, "targets cannot be within each other; write * for each key, not **");
@@ -28,7 +28,7 @@ record TargetPattern(PathPattern pattern) {
     }
 
     /** Checks that the pattern fits the schema of a tree. Otherwise all targets would seem to be removed. */
-    void check(Tree tree) {
+    public void check(Tree tree) {
         if (tree.types(pattern).isEmpty()) {
             throw new InvalidPathException(toString(), "names a container; end the pattern with /* for its children");
         }
@@ -54,7 +54,7 @@ record TargetPattern(PathPattern pattern) {
     }
 
     /** Checks that all targets are of a class. */
-    void checkType(Tree tree, Class<? extends Message> wanted) {
+    public void checkType(Tree tree, Class<? extends Message> wanted) {
         var matched = tree.types(pattern);
         for (NodeType type : NodeWalk.typesFrom(tree.context().rootType())) {
             if (matched.contains(type.descriptor()) && !wanted.isInstance(type.defaultInstance())) {
@@ -68,7 +68,7 @@ record TargetPattern(PathPattern pattern) {
     }
 
     /** Returns the targets that both this and another pattern match, with the keys before its first wildcard spelled as a tree does. */
-    ConfigPath narrowed(String other, Tree tree) {
+    public ConfigPath narrowed(String other, Tree tree) {
         List<String> own = pattern.segments();
         List<String> given = parse(other).pattern.segments();
         ConfigPath both = ConfigPath.ROOT;
@@ -90,7 +90,7 @@ record TargetPattern(PathPattern pattern) {
     }
 
     /** Passes on the targets that may differ between two trees of one context. The cost follows the difference. */
-    void differing(Tree from, Tree to, Consumer<String> targets) {
+    public void differing(Tree from, Tree to, Consumer<String> targets) {
         Consumer<ConfigPath> paths = path -> targets.accept(path.toString());
         TreeDiff.between(from, to, PatternScope.ofRoot(pattern, paths));
     }

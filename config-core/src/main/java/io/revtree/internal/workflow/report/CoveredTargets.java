@@ -1,9 +1,12 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.ChangedFields;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;

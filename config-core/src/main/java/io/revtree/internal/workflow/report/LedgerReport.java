@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigPath;
@@ -13,6 +13,12 @@ import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.Timeline;
+import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.RolloutReport;
@@ -42,7 +48,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The answers for operators from the records of one reconciler, after they were compared with a head in memory. Thread-safe. */
-final class LedgerReport {
+public final class LedgerReport {
 
     /** The most reports that are kept for callers who see a part of the tree. */
     private static final int PARTS_MAX = 100;
@@ -69,7 +75,8 @@ final class LedgerReport {
             long notFetched) {}
 
     /** Takes records that are not edited any more, and either their head or the reason why there is none. */
-    LedgerReport(String name, Records records, Holds holds, @Nullable CommitState head, @Nullable String problem) {
+    public LedgerReport(
+            String name, Records records, Holds holds, @Nullable CommitState head, @Nullable String problem) {
         this(name, records, holds, head, problem, VisibleTargets.ALL);
     }
 
@@ -93,7 +100,7 @@ final class LedgerReport {
      *
      * @param fallback returns the tree by whose schema paths are read if the reconciler has no head
      */
-    LedgerReport within(NodeSet nodes, Supplier<Tree> fallback) {
+    public LedgerReport within(NodeSet nodes, Supplier<Tree> fallback) {
         SetState root = nodes == NodeSet.ALL ? null : (head == null ? fallback.get() : head.tree()).rootIn(nodes);
         if (root == null || root.isAll()) {
             return this;
@@ -113,12 +120,12 @@ final class LedgerReport {
     }
 
     /** Returns whether the passing of time alone has changed no answer. */
-    boolean isValidAt(Instant now) {
+    public boolean isValidAt(Instant now) {
         return holds.isValidAt(now);
     }
 
     /** Refuses the move of a node that leaves a place with a held target, or with that of an agent. */
-    void admitMove(ConfigPath from, ConfigPath vacated) {
+    public void admitMove(ConfigPath from, ConfigPath vacated) {
         String place = spelled(vacated.toString());
         if (records.hasAgents() && !records.targetsAt(place, "", false, 1).isEmpty()) {
             throw new ReconcilerException(
@@ -138,12 +145,13 @@ final class LedgerReport {
     }
 
     /** Returns false if damage may hide targets. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return !records.header().getIncomplete();
     }
 
     /** @param writeProblem why this process cannot write to the store, which may be why there is no instance */
-    ReconcilerStatus status(@Nullable String instance, @Nullable Instant lastSeen, @Nullable String writeProblem) {
+    public ReconcilerStatus status(
+            @Nullable String instance, @Nullable Instant lastSeen, @Nullable String writeProblem) {
         Totals sums = totals();
         return new ReconcilerStatus(
                 name,
@@ -172,7 +180,7 @@ final class LedgerReport {
         return writeProblem == null ? null : "the store takes no writes" + (visible.isAll() ? ": " + writeProblem : "");
     }
 
-    static @Nullable String whyPaused(String name, Records records) {
+    public static @Nullable String whyPaused(String name, Records records) {
         Header.Builder header = records.header();
         String resume = "revtree resume " + name;
         if (header.getUrgent() > 0 && records.passesUrgent()) {
@@ -235,7 +243,7 @@ final class LedgerReport {
      *
      * @param isShown whether the caller may know that a commit was rolled back
      */
-    List<Arrival> arrivals(
+    public List<Arrival> arrivals(
             Repository repository,
             List<CommitObject> commits,
             Predicate<CommitObject> isShown,
@@ -276,7 +284,7 @@ final class LedgerReport {
     }
 
     /** Returns the state of the targets that a commit made due. */
-    Progress progress(Repository repository, CommitObject commit, DeadlineGuard deadlines) {
+    public Progress progress(Repository repository, CommitObject commit, DeadlineGuard deadlines) {
         if (head == null || !repository.commits().isFirstParentAncestor(commit, head.commit())) {
             return Progress.UNKNOWN;
         }
@@ -292,7 +300,7 @@ final class LedgerReport {
         return covered(repository, commit.sequence(), rollbacks(deadlines)).limit(known, records);
     }
 
-    Map<CommitId, OwnTargets> ownTargets(
+    public Map<CommitId, OwnTargets> ownTargets(
             Repository repository, List<CommitObject> commits, OwnTargetIndex index, DeadlineGuard deadlines) {
         NavigableMap<Long, Long> undecided = rollbacks(deadlines);
         LongFunction<List<String>> covered =
@@ -331,15 +339,14 @@ final class LedgerReport {
         return conditions().limit(new Progress(!targets.isEmpty(), isApplied, null, null), at, targets);
     }
 
-    List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {
+    public List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {
         String after = Objects.requireNonNullElse(query.after(), "");
         return visible.targetsAt(records, spelled(query.below()), after, query.isPendingOnly(), query.limit()).stream()
                 .map(path -> Objects.requireNonNull(recorded(path, hasInstance)))
                 .toList();
     }
 
-    @Nullable
-    TargetStatus target(String path, boolean hasInstance) {
+    public @Nullable TargetStatus target(String path, boolean hasInstance) {
         return recorded(spelled(path), hasInstance);
     }
 
@@ -404,7 +411,7 @@ final class LedgerReport {
         return row.getNextTry() == 0 ? State.DUE : State.RETRYING;
     }
 
-    Unsent unsent(String given) {
+    public Unsent unsent(String given) {
         CommitState state = head();
         String path = spelled(given);
         if (!visible.has(path)) {
@@ -437,7 +444,7 @@ final class LedgerReport {
                         .toList());
     }
 
-    static ReconcilerException notATarget(String name, Records records, String path) {
+    public static ReconcilerException notATarget(String name, Records records, String path) {
         return new ReconcilerException(
                 FaultKind.NOT_FOUND,
                 path + " is not a target of the reconciler " + name + "; give an existing node of "

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.report;
 
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
@@ -6,6 +6,9 @@ import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.OwnTargets.OwnTarget;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Timeline;
+import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.BlobId;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The cache of the targets that commits have made due, for one reconciler. A page of history asks for 100 commits each second, and each
  * may have reached all targets, so a path is kept once, and a commit is a set of bits. Thread-safe.
  */
-final class OwnTargetIndex {
+public final class OwnTargetIndex {
 
     private static final int COMMITS_MAX = 1_000;
     private static final int LISTED_MAX = 10;
@@ -65,11 +68,11 @@ final class OwnTargetIndex {
 
     private int foundInRequest;
 
-    OwnTargetIndex(Repository repository) {
+    public OwnTargetIndex(Repository repository) {
         this.repository = repository;
     }
 
-    synchronized boolean isFull() {
+    public synchronized boolean isFull() {
         return byCommit.size() >= COMMITS_MAX;
     }
 

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The tree of one commit, with the digests of targets and reads in it. It has the names of the stored schema, so programs of all
  * versions record the same. Many targets share a read, so its digest is kept. Thread-safe.
  */
-final class CommitState {
+public final class CommitState {
 
     private static final int READS_KEPT_MAX = 10_000;
     private static final int READ_AT_ONCE = 256;
@@ -44,43 +44,43 @@ final class CommitState {
     private final Map<Read, ByteString> reads = new ConcurrentHashMap<>();
 
     /** @param birth that of the branch's ref. Commits of one birth descend from each other along first parents */
-    CommitState(Repository repository, CommitObject commit, Tree tree, long birth) {
+    public CommitState(Repository repository, CommitObject commit, Tree tree, long birth) {
         this.repository = repository;
         this.birth = birth;
         this.commit = commit;
         this.tree = tree;
     }
 
-    CommitObject commit() {
+    public CommitObject commit() {
         return commit;
     }
 
-    long birth() {
+    public long birth() {
         return birth;
     }
 
     /** Returns the state of an ancestor, with the types of this one. */
-    CommitState ancestor(CommitObject older) {
+    public CommitState ancestor(CommitObject older) {
         return new CommitState(repository, older, repository.ancestor(older, tree), birth);
     }
 
     /** Returns whether this is the commit of a cursor or descends from it, so that their sequences can be compared. */
-    boolean continues(Cursor cursor) {
+    public boolean continues(Cursor cursor) {
         return !cursor.getCommit().isEmpty() && cursor.getBirth() == birth && cursor.getSequence() <= commit.sequence();
     }
 
-    Tree tree() {
+    public Tree tree() {
         return tree;
     }
 
     /** Brings the nodes and the results of some targets into the cache, in a few calls of the store. */
-    void readAhead(List<String> paths, Records records) {
+    public void readAhead(List<String> paths, Records records) {
         var unusedNodes = repository.reader().together(paths, this::digest);
         var unusedRecords = repository.reader().together(paths, path -> records.result(path) != null);
     }
 
     /** Returns targets as a stream that reads ahead in batches, since the cache need not hold a whole fleet. */
-    Stream<String> readingAhead(List<String> paths, Records records) {
+    public Stream<String> readingAhead(List<String> paths, Records records) {
         return IntStream.iterate(0, from -> from < paths.size(), from -> from + READ_AT_ONCE)
                 .boxed()
                 .flatMap(from -> {
@@ -90,12 +90,12 @@ final class CommitState {
                 });
     }
 
-    boolean has(String target) {
+    public boolean has(String target) {
         return unlessDamaged(() -> tree.find(ConfigPath.parse(target)) != null, true);
     }
 
     /** Returns the digest of a target, which is the id of its node. */
-    ByteString digest(String target) {
+    public ByteString digest(String target) {
         return unlessDamaged(
                 () -> {
                     Node node = tree.find(ConfigPath.parse(target));
@@ -106,12 +106,12 @@ final class CommitState {
                 Read.DAMAGED);
     }
 
-    ByteString digest(Read read) {
+    public ByteString digest(Read read) {
         return unlessDamaged(() -> intactDigest(read), Read.DAMAGED);
     }
 
     /** Damage must stop only the targets that need the damaged object. A state that was pruned meanwhile is not damaged. */
-    <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
+    public <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
         try {
             return reading.get();
         } catch (CorruptObjectException e) {
@@ -123,7 +123,7 @@ final class CommitState {
     }
 
     /** Returns the digest of a read, or throws if it meets damage. */
-    ByteString intactDigest(Read read) {
+    public ByteString intactDigest(Read read) {
         if (read.isOfReferences()) {
             return Read.hash(referredBy(read.path()).stream());
         }
@@ -139,7 +139,7 @@ final class CommitState {
     }
 
     /** Returns the paths of the nodes that a target or a node below it refers to, by the schema of this commit. */
-    List<String> referredBy(ConfigPath target) {
+    public List<String> referredBy(ConfigPath target) {
         Tree own = tree.across(repository.storedContext(commit.schema()));
         RuledState ruled = repository.checks().rules().state(commit.schema(), own, own, "");
         Tree typed = ruled.state().tree();
@@ -158,11 +158,11 @@ final class CommitState {
     }
 
     /** Returns a target with everything below it as one message, with sealed secrets. */
-    ByteString content(String target) {
+    public ByteString content(String target) {
         return tree.read(ConfigPath.parse(target), -1).toByteString();
     }
 
-    TreeSchema schema() {
+    public TreeSchema schema() {
         return repository.schemas().read(commit.schema());
     }
 
@@ -171,7 +171,7 @@ final class CommitState {
         return repository.schemas().effective(commit.schema());
     }
 
-    int era() {
+    public int era() {
         return repository.schemas().eraOf(commit.schema());
     }
 
@@ -179,7 +179,7 @@ final class CommitState {
      * Returns a {@link #content} of a target from an era as the rewrites since have converted it. It keeps the values of removed fields,
      * which the device still has. It is empty for a later era, as after a reset of the branch.
      */
-    ByteString rewritten(String target, ByteString copy, int era) {
+    public ByteString rewritten(String target, ByteString copy, int era) {
         if (era >= era() || copy.isEmpty()) {
             return era == era() ? copy : ByteString.EMPTY;
         }
@@ -198,7 +198,7 @@ final class CommitState {
     }
 
     /** Returns the state of an {@link #ancestor} at a path and below it, converted as in {@link #rewritten}. */
-    CommitState rewritten(CommitState older, ConfigPath path) {
+    public CommitState rewritten(CommitState older, ConfigPath path) {
         if (older.era() >= era()) {
             return older;
         }
@@ -209,7 +209,7 @@ final class CommitState {
     }
 
     /** Returns an earlier {@link #content} of a target without the values that migrations have dropped since. */
-    ByteString converted(String target, ByteString copy) {
+    public ByteString converted(String target, ByteString copy) {
         TreeSchema schema = schema();
         return schema.migrations().isEmpty()
                 ? copy
@@ -219,19 +219,19 @@ final class CommitState {
     }
 
     /** Returns whether a call now would get and read the same as the last one. Without a {@link Result}, an absent node needs no call. */
-    boolean isSameFor(String target, @Nullable ResultOrBuilder last) {
+    public boolean isSameFor(String target, @Nullable ResultOrBuilder last) {
         return isSameFor(digest(target), last);
     }
 
     /** Returns the same for a target whose digest is known. */
-    boolean isSameFor(ByteString digest, @Nullable ResultOrBuilder last) {
+    public boolean isSameFor(ByteString digest, @Nullable ResultOrBuilder last) {
         return last == null
                 ? digest.isEmpty()
                 : digest.equals(last.getDigest())
                         && last.getReadsList().stream().allMatch(this::isSame);
     }
 
-    boolean isSame(ReadDigest recorded) {
+    public boolean isSame(ReadDigest recorded) {
         return recorded.getDigest().equals(digest(new Read(recorded.getRead())));
     }
 }

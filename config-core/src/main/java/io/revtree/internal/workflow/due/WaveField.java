@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The field by which the targets of a roll-out are ordered, in one state of the tree. Immutable. */
-final class WaveField {
+public final class WaveField {
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
@@ -32,7 +32,7 @@ final class WaveField {
      * @param name empty for none, so that all values are unset
      * @throws InvalidPathException if the targets lack it, or it cannot order them
      */
-    WaveField(String name, TargetPattern pattern, CommitState state) {
+    public WaveField(String name, TargetPattern pattern, CommitState state) {
         this.field = name.isEmpty() ? null : FieldPath.parse(name);
         this.state = state;
         this.types = ValueTypes.of(state.nextSchema());
@@ -51,7 +51,7 @@ final class WaveField {
     }
 
     /** Returns the value of a target. A removed one has that of its applied state. */
-    WaveValue of(String path, Records records) {
+    public WaveValue of(String path, Records records) {
         try {
             Message node = field == null ? null : node(path, records);
             return field == null || node == null
