@@ -42,6 +42,7 @@ class ErrorTextsTest {
             "CommitInfo", // the message of a commit
             "FaultList", // looks for the id of an object
             "FolderFaults", // limits the length
+            "Patterns", // shows a placeholder instead of the key that stood in for it
             "RequestException", // removes the path, which it has as data
             "StoreAddress"); // shows a URL as the user gave it
 

@@ -16,6 +16,7 @@ import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -315,6 +316,17 @@ class PageReconcilersIT {
 
             browser.find(".toast", "Asked " + push.name() + " to call " + FIRST);
             browser.find(lastTry + ":not([datetime='" + first + "'])");
+        }
+    }
+
+    @Test
+    void theTargetsOfAbsentAgentsAreNotFetched() throws Exception {
+        Reconciler.builder(root, "web", "/devices/*", Device.class).registerForAgents(List.of(), false);
+        try (Browser browser = Browser.open(network.server)) {
+            logIn(browser, Role.READ, "/reconcilers");
+
+            browser.find(".counts", "3 not fetched");
+            browser.find(".facts", "not fetched by its agent");
         }
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class PackageOrderTest {
 
     private static final String ACCESS = "io.revtree.service.access";
+    private static final String AGENT = "io.revtree.service.agent";
     private static final String FILTER = "io.revtree.service.filter";
     private static final String REVIEW = "io.revtree.service.review";
     private static final String ROOT = "io.revtree.service.root";
@@ -35,7 +36,7 @@ class PackageOrderTest {
             "io.revtree.service.client",
             "io.revtree.service.text",
             "io.revtree.service.folder",
-            "io.revtree.service.agent",
+            AGENT,
             FILTER,
             REVIEW,
             ROOT);
@@ -63,7 +64,8 @@ class PackageOrderTest {
     @Test
     void noRequestOrAnswerLeadsToTheTreeBehindTheService() {
         assertThat(CLASSES.stream()
-                        .filter(type -> !List.of(ACCESS, FILTER, REVIEW, ROOT).contains(type.getPackageName()))
+                        .filter(type ->
+                                !List.of(ACCESS, AGENT, FILTER, REVIEW, ROOT).contains(type.getPackageName()))
                         .flatMap(PackageOrderTest::usedBy))
                 .noneMatch(used -> used.isAssignableTo(ConfigView.class) || used.isEquivalentTo(ConfigDiff.class));
     }

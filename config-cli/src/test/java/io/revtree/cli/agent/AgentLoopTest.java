@@ -12,6 +12,7 @@ import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.client.AgentRoutes;
 import io.revtree.service.request.CallRequest;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +72,7 @@ class AgentLoopTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
     }
@@ -84,7 +85,7 @@ class AgentLoopTest {
     private void answer(HttpExchange http) throws IOException {
         String body = new String(http.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         ports.add(http.getRemoteAddress().getPort());
-        if (http.getRequestHeaders().get("Connection").contains("close")) {
+        if (http.getRequestHeaders().getOrDefault("Connection", List.of()).contains("close")) {
             http.getResponseHeaders().add("Connection", "close");
         }
         if (isCut) {

@@ -4,7 +4,9 @@ import com.google.gson.JsonObject;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
+import io.revtree.InvalidPathException;
 import io.revtree.LimitExceededException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.internal.agent.AgentCall;
@@ -152,6 +154,12 @@ public final class AgentService implements AutoCloseable {
             JsonObject input;
             try {
                 input = call.input(codec, present);
+            } catch (InvalidPathException
+                    | NodeNotFoundException e) { // the agent's own path is not at fault, so it must not give up
+                throw new ReconcilerException(
+                        FaultKind.CONFLICT,
+                        "a read of the call does not fit the schema; an admin can replace it with revtree reconcile --agents: "
+                                + e.getMessage());
             } catch (LimitExceededException e) {
                 throw "/".equals(e.path())
                         ? new LimitExceededException(

@@ -27,7 +27,7 @@ public final class AgentEdit {
     private static final Duration TRANSIT = Duration.ofSeconds(5);
 
     private static final String FELL_BACK =
-            "the agent reached no server after this call, and fell back to its last acknowledged state";
+            "the agent reached no server after this call, and fell back; its log tells whether that succeeded";
 
     private final LedgerEdit edit;
     private final Records records;

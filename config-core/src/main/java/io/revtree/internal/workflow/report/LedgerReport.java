@@ -149,7 +149,7 @@ public final class LedgerReport {
         return !records.header().getIncomplete();
     }
 
-    /** @param writeProblem why this process cannot write to the store, which may be why there is no instance */
+    /** Returns the status. The reason why this process cannot write to the store may also be why there is no instance. */
     public ReconcilerStatus status(
             @Nullable String instance, @Nullable Instant lastSeen, @Nullable String writeProblem) {
         Totals sums = totals();

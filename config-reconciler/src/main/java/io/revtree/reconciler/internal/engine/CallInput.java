@@ -26,7 +26,7 @@ public record CallInput(JsonCodec codec, List<String> shared, Predicate<String> 
     /** The heap for the JSON of small values, as objects and as text. */
     private static final long HEAP_PER_BYTE = 16;
 
-    /** @param views returns the view in which a path is read */
+    /** Returns the input for a target, given the view in which each path is read. */
     public JsonObject of(Target<Message> target, Function<String, ConfigView> views) {
         WorkMemory.Tally memory = new WorkMemory.Tally();
         JsonObject input = new JsonObject();

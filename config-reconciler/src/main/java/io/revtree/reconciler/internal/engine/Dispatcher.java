@@ -17,7 +17,7 @@ public interface Dispatcher {
 
         void recordOutcomes(LedgerEdit edit);
 
-        /** @param holdsLease whether this instance holds the lease, also by the records */
+        /** Records the beginnings, given whether this instance holds the lease also by the records. */
         void beginCalls(LedgerEdit edit, boolean holdsLease);
 
         /** Starts the calls that the last run has begun. */
@@ -32,7 +32,7 @@ public interface Dispatcher {
     /** Returns whether only the holder of the lease begins calls. */
     boolean needsLease();
 
-    /** @param tenure the number of the lease; 0 if this instance does not hold it */
+    /** Returns the next batch under the lease of a number, which is 0 if this instance does not hold it. */
     Batch next(long tenure);
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
