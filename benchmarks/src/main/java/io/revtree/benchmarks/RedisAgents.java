@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,7 +49,7 @@ public class RedisAgents extends SideBySide {
     @Param("1")
     public int servers;
 
-    /** The times from the beginning of a commit, and the calls that a restart causes. */
+    /** The times from the beginning of a commit, the calls that a restart causes, and an agent's memory. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class AgentTimes {
@@ -56,6 +57,7 @@ public class RedisAgents extends SideBySide {
         public double p99Millis;
         public double longestMillis;
         public double callsAfterRestart;
+        public double agentMegabytes;
     }
 
     static Stream<Goal> goals() {
@@ -63,7 +65,8 @@ public class RedisAgents extends SideBySide {
                 goal("a shared change is reported applied by all", "s", 15, "sharedSeconds"),
                 goal("one change reaches its agent, 99th percentile", "ms", 100, "p99Millis"),
                 goal("the same, slowest", "ms", Double.NaN, "longestMillis"),
-                goal("calls after a kill of the servers", "calls", 0, "callsAfterRestart"));
+                goal("calls after a kill of the servers", "calls", 0, "callsAfterRestart"),
+                goal("resident memory of revtree agent after a call", "MB", 100, "agentMegabytes"));
     }
 
     private static Goal goal(String what, String unit, double limit, String counter) {
@@ -78,13 +81,13 @@ public class RedisAgents extends SideBySide {
     @Benchmark
     public void fleet(AgentTimes results) throws IOException {
         Path folder = FreshStore.newFolder();
-        List<String> keys = IntStream.range(0, agents)
+        List<String> keys = IntStream.rangeClosed(0, agents)
                 .mapToObj(i -> ReconciledDepot.line(i).getId())
                 .toList();
         writeLogins(folder, keys);
         List<InetSocketAddress> addresses = freeAddresses();
         try (ReconciledDepot depot = new ReconciledDepot(redis, agents, 10_000);
-                AgentLoad fleet = new AgentLoad(addresses, keys)) {
+                AgentLoad fleet = new AgentLoad(addresses, keys.subList(0, agents))) {
             Reconciler.builder(depot.writer(), ReconciledDepot.NAME, ReconciledDepot.LINES, Line.class)
                     .concurrency(concurrency)
                     .collectGarbage(false)
@@ -101,13 +104,17 @@ public class RedisAgents extends SideBySide {
             changeOneByOne(depot, fleet, results);
 
             long calls = fleet.calls();
-            killServers();
+            killPrograms();
             fleet.runUntil(() -> fleet.idle() == 0);
             serve(addresses, depot, folder);
             fleet.runUntil(() -> fleet.idle() == agents);
             results.callsAfterRestart = (double) (fleet.calls() - calls);
+
+            Line own = ReconciledDepot.line(agents);
+            depot.writer().add("/lines", own);
+            results.agentMegabytes = residentMegabytes(addresses.get(0), own.getId(), folder);
         } finally {
-            killServers();
+            killPrograms();
             FreshStore.delete(folder);
         }
     }
@@ -125,6 +132,35 @@ public class RedisAgents extends SideBySide {
         Arrays.sort(millis);
         results.p99Millis = millis[CHANGES * 99 / 100];
         results.longestMillis = millis[CHANGES - 1];
+    }
+
+    private static double residentMegabytes(InetSocketAddress server, String key, Path folder) throws IOException {
+        ProcessBuilder command = new ProcessBuilder(
+                CommandStarts.own().resolve("revtree").toString(),
+                "agent",
+                ReconciledDepot.NAME,
+                "/lines/" + key,
+                "--fall-back",
+                "2m",
+                "--",
+                "true");
+        command.environment()
+                .putAll(Map.of(
+                        "REVTREE_SERVER",
+                        "http://localhost:" + server.getPort(),
+                        "REVTREE_TOKEN",
+                        key,
+                        "STATE_DIRECTORY",
+                        folder.toString()));
+        Process agent = command.start();
+        if (agent.errorReader().lines().noneMatch(line -> line.endsWith("applied"))) {
+            throw new IllegalStateException("the agent has ended without a call");
+        }
+        return Files.readAllLines(Path.of("/proc/" + agent.pid() + "/status")).stream()
+                .filter(line -> line.startsWith("VmRSS"))
+                .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1e6)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void writeLogins(Path folder, List<String> keys) throws IOException {
@@ -182,10 +218,10 @@ public class RedisAgents extends SideBySide {
         }
     }
 
-    private static void killServers() {
-        ProcessHandle.current().children().forEach(server -> {
-            server.destroyForcibly();
-            server.onExit().join();
+    private static void killPrograms() {
+        ProcessHandle.current().children().forEach(each -> {
+            each.destroyForcibly();
+            each.onExit().join();
         });
     }
 }

@@ -322,6 +322,14 @@ class PageReconcilersIT {
     @Test
     void theTargetsOfAbsentAgentsAreNotFetched() throws Exception {
         Reconciler.builder(root, "web", "/devices/*", Device.class).registerForAgents(List.of(), false);
+        // The first agent makes the server take the reconciler up at once.
+        network.send(
+                "POST",
+                "/v1/reconcilers/web/call?path=/devices/none&wait=1s",
+                "",
+                "",
+                "Authorization",
+                "Bearer " + tokens.add("host", Role.ADMIN));
         try (Browser browser = Browser.open(network.server)) {
             logIn(browser, Role.READ, "/reconcilers");
 
