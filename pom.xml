@@ -75,6 +75,7 @@
     <version.commons-pool2>2.13.1</version.commons-pool2>
     <version.consul-client>1.12.1</version.consul-client>
     <version.errorprone-annotations>2.48.0</version.errorprone-annotations>
+    <version.fastcsv>4.4.0</version.fastcsv>
     <!-- The newest one of which grpc-servlet-jakarta is to be had. All modules of gRPC must have one version. -->
     <version.grpc>1.81.0</version.grpc>
     <version.gson>2.14.0</version.gson>
@@ -392,6 +393,11 @@
         <groupId>dev.cel</groupId>
         <artifactId>cel</artifactId>
         <version>${version.cel}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${version.fastcsv}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

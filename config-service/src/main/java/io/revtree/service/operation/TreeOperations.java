@@ -37,7 +37,7 @@ public interface TreeOperations {
      * Finds nodes by a pattern and field values, sorted by path.
      *
      * @param pattern the pattern of the paths, such as {@code /devices/*}
-     * @param where fields and their values, as in {@code vlan=7}; all must be true
+     * @param where conditions as in {@code vlan=7}, also with {@code !=}, {@code <}, {@code <=}, {@code >}, {@code >=} or {@code ~} (RE2); all must be true
      * @param at the revision: a commit, tag or branch, or as in {@code main~2}; by default the newest commit
      * @param after the path after which the page begins
      * @param dryRun whether the search is only checked, and finds nothing

@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Assignments {
 
+    private final Schema schema;
     private Message node;
     private final List<String> mask = new ArrayList<>();
     private final List<String> nullTexts = new ArrayList<>();
@@ -44,6 +46,7 @@ public final class Assignments {
     private final Map<String, String> oneofs = new HashMap<>();
 
     private Assignments(List<String> arguments, Message node, Schema schema, boolean hasChildren) {
+        this.schema = schema;
         this.node = node;
         for (String argument : arguments) {
             NestedValue whole = NodeValues.of(schema, this.node);
@@ -76,6 +79,22 @@ public final class Assignments {
     /** Returns a new node with the assigned values, which can be children too. */
     public static Message toAdd(List<String> arguments, Descriptor type, Schema schema) {
         return new Assignments(arguments, DynamicMessage.getDefaultInstance(type), schema, true).node;
+    }
+
+    /**
+     * Makes a further assignment, whose value depends on the present one.
+     *
+     * @param written the name of the field in errors
+     * @param change returns the value for the place; null clears it
+     */
+    public void compute(String written, FieldPath field, Function<NestedValue, @Nullable Object> change) {
+        NestedValue place = NodeValues.toEdit(NodeValues.of(schema, node), field);
+        Object value = change.apply(place);
+        if (value != null) {
+            refuseOtherMember(written, place);
+        }
+        mask.addAll(MaskedValues.maskPaths(place));
+        node = NodeValues.checked(() -> place.replacedBy(value));
     }
 
     /** Returns the changed node, with the field of each assignment in the mask. */
@@ -133,7 +152,7 @@ public final class Assignments {
             assigned.put(pointer, assignment.written());
         }
         if (!clears) {
-            refuseOtherMember(assignment, place);
+            refuseOtherMember(assignment.written(), place);
         }
         if (assignment.isNull() && isText) {
             nullTexts.add(assignment.written());
@@ -168,16 +187,16 @@ public final class Assignments {
     }
 
     /** Refuses a second member of a oneof, which would displace the first. */
-    private void refuseOtherMember(FieldAssignment assignment, NestedValue place) {
+    private void refuseOtherMember(String written, NestedValue place) {
         NestedValue part = place;
         for (NestedValue above = part.above(); above != null; part = above, above = part.above()) {
             FieldDescriptor field = part.field();
-            OneofDescriptor oneof = field == null ? null : field.getContainingOneof();
+            OneofDescriptor oneof = field == null ? null : field.getRealContainingOneof();
             if (field != null && oneof != null) {
                 String other = oneofs.put(above.pointer() + "/" + oneof.getName(), field.getName());
                 if (other != null && !other.equals(field.getName())) {
                     throw RequestException.unfit(
-                            assignment.written() + ": stands beside " + other + "; only one of the two can be set");
+                            written + ": stands beside " + other + "; only one of the two can be set");
                 }
             }
         }

@@ -159,14 +159,23 @@ public record FieldAssignment(String written, FieldPath path, String value) {
      * @return the value as protobuf's reflection has it
      * @throws RequestException if it does not fit
      */
-    @Nullable
-    Object valueFor(NestedValue place) {
+    public @Nullable Object valueFor(NestedValue place) {
         try {
             return place.read(JsonSource.ofJson(isJson(place) ? value : new JsonPrimitive(value).toString()));
         } catch (InvalidJsonException e) {
             refusePathIntoEntry(place);
             throw RequestException.unfit(written + e.place().replaceFirst("^\\$", "") + ": " + e.problem());
         }
+    }
+
+    /** Returns a value that is set, in the spelling that {@link #valueFor} reads. */
+    public static String spelled(NestedValue value) {
+        String text = value.text();
+        boolean isMisread = value.isFree()
+                && (text.isBlank()
+                        || text.equals("null")
+                        || FREE_JSON.matcher(text).matches());
+        return isMisread ? value.json() : text;
     }
 
     /** Returns whether the value is written as JSON, and refuses one that would be misread. */

@@ -22,6 +22,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record MaskedValues(Message message, FieldMask mask) {
 
+    /** Returns the message without the fields to which no path of the mask leads. */
+    public Message masked() {
+        Message.Builder masked = message.newBuilderForType();
+        for (String path : mask.getPathsList()) {
+            FieldDescriptor field = message.getDescriptorForType().findFieldByName(path.split("\\.", 2)[0]);
+            if (field.isRepeated() || message.hasField(field)) {
+                masked.setField(field, message.getField(field));
+            }
+        }
+        return masked.buildPartial();
+    }
+
     /** Returns the update of the fields with the given paths. */
     public static MaskedValues of(Message message, List<String> paths) {
         return new MaskedValues(

@@ -33,7 +33,7 @@ final class SearchedPath {
 
     private static final FieldPath NEW_ELEMENT = FieldPath.NODE.with(new FieldPath.Append());
 
-    private final FieldAssignment wanted;
+    private final FieldCondition condition;
     private final List<FieldPath.Step> steps;
     private final Schema schema;
 
@@ -53,10 +53,10 @@ final class SearchedPath {
      */
     private record Start(int step, boolean isMarked) {}
 
-    private SearchedPath(FieldAssignment wanted, Schema schema, boolean comparesValue) {
+    private SearchedPath(FieldCondition condition, Schema schema, boolean comparesValue) {
         this.comparesValue = comparesValue;
-        this.wanted = wanted;
-        this.steps = wanted.path().steps();
+        this.condition = condition;
+        this.steps = condition.operands().path().steps();
         this.schema = schema;
     }
 
@@ -66,16 +66,15 @@ final class SearchedPath {
      * @throws RequestException if the type has no such place, or the value does not fit there
      * @throws SecretException if the search compares a secret
      */
-    static NestedValue declared(FieldAssignment wanted, NestedValue emptyNode, Schema schema) {
+    static NestedValue declared(FieldCondition condition, NestedValue emptyNode, Schema schema) {
+        FieldAssignment wanted = condition.operands();
         if (wanted.path().steps().contains(new FieldPath.Append())) {
             throw RequestException.unfit(wanted.written() + ": only an edit takes [+]; [*] stands for any element");
         }
         if (!wanted.path().steps().stream().allMatch(FieldPath.Name.class::isInstance)) {
             NestedValue unused = NodeValues.checked(() -> emptyNode.refusingChildren(wanted.path()));
         }
-        return new SearchedPath(
-                        wanted, schema, !wanted.isNull() && !wanted.value().isEmpty())
-                .walk(emptyNode, new Start(0, false));
+        return new SearchedPath(condition, schema, condition.comparesValue()).walk(emptyNode, new Start(0, false));
     }
 
     private NestedValue walk(NestedValue from, Start start) {
@@ -120,7 +119,9 @@ final class SearchedPath {
         }
         NestedValue element = place.toEdit(NEW_ELEMENT);
         if (step instanceof FieldPath.Match match) {
-            FieldAssignment key = new FieldAssignment(match.field(), NodeValues.path(match.field()), "null");
+            FieldCondition key = new FieldCondition(
+                    FieldCondition.Operator.EQUAL,
+                    new FieldAssignment(match.field(), NodeValues.path(match.field()), "null"));
             try {
                 NestedValue unused =
                         new SearchedPath(key, schema, !match.value().isEmpty()).walk(element, new Start(0, isMarked));
@@ -225,9 +226,7 @@ final class SearchedPath {
         if (comparesValue && holdsTexts && (isBelowMark || place.isSecret() || reachesSecret(place))) {
             throw comparesSecret();
         }
-        if (!wanted.isNull()) {
-            Object unused = wanted.valueFor(place);
-        }
+        condition.check(place);
         return place;
     }
 

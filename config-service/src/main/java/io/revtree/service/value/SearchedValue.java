@@ -11,6 +11,7 @@ import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.value.FieldCondition.Operator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** The test of one {@code FIELD=VALUE} of a search, for the nodes of one type. Used by one thread. */
+/** The test of one condition of a search, for the nodes of one type. Used by one thread. */
 final class SearchedValue implements Predicate<Message> {
 
+    private final FieldCondition condition;
     private final FieldAssignment wanted;
     private final Schema schema;
 
@@ -30,8 +32,9 @@ final class SearchedValue implements Predicate<Message> {
     /** The comparisons by the field or the type at the end of the path, which can differ behind an Any. Each reads the value once. */
     private final Map<Object, Predicate<NestedValue>> comparisons = new HashMap<>();
 
-    private SearchedValue(FieldAssignment wanted, Schema schema) {
-        this.wanted = wanted;
+    private SearchedValue(FieldCondition condition, Schema schema) {
+        this.condition = condition;
+        this.wanted = condition.operands();
         this.schema = schema;
         List<FieldPath.Step> steps = wanted.path().steps();
         int from = 0;
@@ -48,12 +51,20 @@ final class SearchedValue implements Predicate<Message> {
      *
      * @throws RequestException if no such node can have the field, or the value there
      */
-    static Predicate<Message> of(FieldAssignment wanted, Descriptor type, Schema schema) {
+    static Predicate<Message> of(FieldCondition condition, Descriptor type, Schema schema) {
+        FieldAssignment wanted = condition.operands();
+        if (condition.operator() == Operator.UNEQUAL) {
+            return of(new FieldCondition(Operator.EQUAL, wanted), type, schema).negate();
+        }
         NestedValue empty = NodeValues.of(schema, DynamicMessage.getDefaultInstance(type));
-        NestedValue place = SearchedPath.declared(wanted, empty, schema);
+        NestedValue place = SearchedPath.declared(condition, empty, schema);
         FieldDescriptor field = place.field();
-        if (wanted.path().steps().size() > 1 || field == null || place.isWholeList() || place.messageType() != null) {
-            return new SearchedValue(wanted, schema);
+        if (condition.operator() != Operator.EQUAL
+                || wanted.path().steps().size() > 1
+                || field == null
+                || place.isWholeList()
+                || place.messageType() != null) {
+            return new SearchedValue(condition, schema);
         }
         // The most common test needs no walk.
         Object value = wanted.isNull() ? field.getDefaultValue() : Objects.requireNonNull(wanted.valueFor(place));
@@ -72,13 +83,17 @@ final class SearchedValue implements Predicate<Message> {
         try {
             found = from.at(segments.get(segment));
         } catch (InvalidPathException e) {
-            return isLast && wanted.isNull(); // a list is shorter, or an Any or free JSON has another shape
+            return isLast && wantsUnset(); // a list is shorter, or an Any or free JSON has another shape
         }
         return isLast ? hasValue(found) : found.parts().stream().anyMatch(part -> matches(part, segment + 1));
     }
 
+    private boolean wantsUnset() {
+        return condition.operator() == Operator.EQUAL && wanted.isNull();
+    }
+
     private boolean hasValue(NestedValue found) {
-        if (wanted.isNull()) {
+        if (wantsUnset()) {
             return found.value() == null;
         }
         Object kind = found.field() == null ? found.messageType() : found.field();
@@ -89,12 +104,15 @@ final class SearchedValue implements Predicate<Message> {
     }
 
     private Predicate<NestedValue> comparison(NestedValue place) {
-        Object value;
         try {
-            value = Objects.requireNonNull(wanted.valueFor(place));
+            return condition.operator() == Operator.EQUAL ? equality(place) : ScalarComparison.of(condition, place);
         } catch (RequestException e) {
             return found -> false; // another type in an Any has a field of this name
         }
+    }
+
+    private Predicate<NestedValue> equality(NestedValue place) {
+        Object value = Objects.requireNonNull(wanted.valueFor(place));
         FieldDescriptor field = place.field();
         boolean isDefault = field != null
                 && !field.hasPresence()

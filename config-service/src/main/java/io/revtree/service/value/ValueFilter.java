@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.Schema;
+import io.revtree.SecretException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.RequestException;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The test of a search: a node passes if it has all assigned values. The value {@code null} means unset. Used by one thread. */
+/** The test of a search: a node passes if it meets all conditions. The value {@code null} means unset. Used by one thread. */
 public final class ValueFilter implements Predicate<Message> {
 
     /** The tests by the full name of a type. A type that lacks a field, or cannot have a value, has none. */
@@ -22,11 +23,11 @@ public final class ValueFilter implements Predicate<Message> {
     /**
      * Creates the test for nodes of some types.
      *
-     * @throws RequestException if the assignments fit none of the types, so that a mistake does not pass for "no such node"
+     * @throws RequestException if the conditions fit none of the types, so that a mistake does not pass for "no such node"
      * @throws io.revtree.SecretException if one compares a secret in any of the types
      */
-    public ValueFilter(List<String> assignments, List<Descriptor> types, Schema schema, JsonCodec json) {
-        List<String> distinct = assignments.stream().distinct().toList();
+    public ValueFilter(List<String> conditions, List<Descriptor> types, Schema schema, JsonCodec json) {
+        List<String> distinct = conditions.stream().distinct().toList();
         RequestException refusal = null;
         long fieldsMost = -1;
         for (Descriptor type : types) {
@@ -35,7 +36,7 @@ public final class ValueFilter implements Predicate<Message> {
             } catch (RequestException e) {
                 // The type that has most of the fields was probably meant.
                 long fields = distinct.stream()
-                        .filter(each -> json.field(type, each.split("[.\\[=]", 2)[0]) != null)
+                        .filter(each -> json.field(type, each.split("[.\\[=!<>~]", 2)[0]) != null)
                         .count();
                 if (fields > fieldsMost) {
                     fieldsMost = fields;
@@ -49,17 +50,35 @@ public final class ValueFilter implements Predicate<Message> {
     }
 
     private static List<Predicate<Message>> compile(
-            List<String> assignments, Descriptor type, Schema schema, JsonCodec json) {
+            List<String> conditions, Descriptor type, Schema schema, JsonCodec json) {
         Set<FieldPath> single = new HashSet<>();
-        return assignments.stream()
+        return conditions.stream()
                 .map(argument -> {
-                    FieldAssignment wanted = FieldAssignment.parse(argument, type, json);
-                    if (!wanted.path().steps().contains(new FieldPath.Each()) && !single.add(wanted.path())) {
+                    FieldCondition condition = parse(argument, type, schema, json);
+                    FieldAssignment wanted = condition.operands();
+                    if (condition.operator() == FieldCondition.Operator.EQUAL
+                            && !wanted.path().steps().contains(new FieldPath.Each())
+                            && !single.add(wanted.path())) {
                         throw RequestException.malformed(wanted.written() + " is given twice");
                     }
-                    return SearchedValue.of(wanted, type, schema);
+                    return SearchedValue.of(condition, type, schema);
                 })
                 .toList();
+    }
+
+    /** Splits an argument. In {@code labels.a~b=c}, the tilde belongs to the key of the map, as it does in an assignment. */
+    private static FieldCondition parse(String argument, Descriptor type, Schema schema, JsonCodec json) {
+        int operator = FieldCondition.withoutValue(argument).length();
+        if (argument.indexOf('=', operator) > operator + 1) {
+            try {
+                FieldCondition ofKey = FieldCondition.equality(argument, type, json);
+                Predicate<Message> unused = SearchedValue.of(ofKey, type, schema);
+                return ofKey;
+            } catch (RequestException | SecretException e) {
+                // The equals sign belongs to the value.
+            }
+        }
+        return FieldCondition.parse(argument, type, json);
     }
 
     @Override
