@@ -36,6 +36,7 @@ class PackageOrderTest {
             "io.revtree.service.client",
             "io.revtree.service.text",
             "io.revtree.service.folder",
+            "io.revtree.service.table",
             AGENT,
             FILTER,
             REVIEW,

@@ -7,6 +7,7 @@ import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
+import io.revtree.service.table.TableExport;
 import io.revtree.service.text.Text;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,13 +16,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code find} command, which prints the nodes that match a pattern and have given values, or that have a text. */
+/** The {@code find} command, which prints the nodes that match a pattern and conditions, or that have a text. */
 @Command(
         name = "find",
         description = {
-            "Print the nodes that match a pattern and field values, or that contain a text.",
+            "Print the nodes that match a pattern and conditions, or that contain a text.",
             "Each node is one line: the path, a tab, and the node's own fields.",
-            "With FIELD=VALUE, only nodes with these values are printed.",
             "With --text, print the nodes that have a text in a key or in a value at any depth: the path, the field"
                     + " and its value, separated by tabs."
         },
@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  revtree find '/devices/*' vlan=7 labels.site=Faro",
+            "  revtree find '/devices/*' 'vlan>100' 'id~^olt-' --format csv --columns id,vlan,labels.site",
             "  revtree find '/devices/*/ports/*' label=null",
             "  revtree find '/listeners/*' 'routes[*].cluster=web'",
             "  revtree find --text 07-11 /devices"
@@ -52,7 +53,8 @@ public final class FindCommand extends ReadCommand {
             arity = "0..*",
             paramLabel = "FIELD=VALUE",
             description =
-                    "A field and its value, written as for set; [*] stands for any element, and the value null finds nodes without the field.")
+                    "A field and its value, written as for set. In place of = stands any of != < <= > >=, or ~ before a regular expression (RE2)."
+                            + " [*] stands for any element, and the value null finds nodes without the field.")
     private List<String> arguments = List.of();
 
     @Option(
@@ -61,8 +63,27 @@ public final class FindCommand extends ReadCommand {
             description = "Search for a part of any key or value, in upper or lower case. No character is special.")
     private @Nullable String text;
 
+    @Option(
+            names = "--format",
+            paramLabel = "csv",
+            description = "Print a table with one node a row, which import reads.")
+    private @Nullable String format;
+
+    @Option(
+            names = "--columns",
+            paramLabel = "FIELD",
+            split = ",(?![^\\[]*])",
+            splitSynopsisLabel = ",",
+            description =
+                    "The fields of the table, or _path; by default the key or the path, and all fields with values except secrets.")
+    private List<String> columns = List.of();
+
     @Override
     void read(TreeConnection tree, TreeState state, Output out) {
+        boolean isTable = format != null || !columns.isEmpty();
+        if (isTable && (text != null || (format != null && !format.equalsIgnoreCase("csv")))) {
+            throw usage("the only format is csv, for a PATTERN without --text");
+        }
         if (text != null) {
             if (!arguments.isEmpty() || (pattern != null && pattern.contains("*"))) {
                 throw usage(
@@ -74,7 +95,16 @@ public final class FindCommand extends ReadCommand {
         if (pattern == null) {
             throw usage("give a PATTERN such as '/**', or --text TEXT");
         }
-        try (Stream<FoundNode> nodes = state.find(new Search(pattern, arguments, null))) {
+        Search search = new Search(pattern, arguments, null);
+        if (isTable) {
+            new TableExport(state, pattern, columns, () -> state.find(search))
+                    .write(
+                            terminal().interactive()
+                                    ? row -> out.line(Text.plain(row).stripTrailing())
+                                    : out::exact);
+            return;
+        }
+        try (Stream<FoundNode> nodes = state.find(search)) {
             nodes.forEach(node -> out.line(node.path() + "\t" + tree.json().line(node.message())));
         }
     }

@@ -43,6 +43,15 @@ public final class Output {
         }
     }
 
+    /** Writes data without an escape or a further line feed, for a file or a program. */
+    public void exact(String data) {
+        try {
+            writer.write(data);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
     public void flush() {
         try {
             writer.flush();

@@ -31,8 +31,13 @@ public final class ProgressPrinter<P> implements Consumer<P> {
 
     /** Returns the listener that prints the progress of work on a folder, and the errors of its files. */
     public static FolderListener ofFolders(Terminal terminal) {
+        return of(terminal, "file", "files");
+    }
+
+    /** Returns the listener that prints the progress of work on the parts of an input, and their errors. */
+    public static FolderListener of(Terminal terminal, String one, String many) {
         return new FolderListener(
-                done -> new ProgressPrinter<Integer>(terminal, count -> Text.count(count, "file", "files") + " " + done)
+                done -> new ProgressPrinter<Integer>(terminal, count -> Text.count(count, one, many) + " " + done)
                         ::accept,
                 errors -> {
                     Output err = new Output(terminal.err());

@@ -3,34 +3,40 @@ package io.revtree.cli.write;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.request.Choices;
+import io.revtree.service.table.CsvTable;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
+import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
-/** The {@code import} command, which replaces a subtree with the content of a JSON or YAML file. */
+/** The {@code import} command, which replaces a subtree with the content of a file, or sets fields from a table. */
 @Command(
         name = "import",
         description = {
-            "Replace the tree or a part of it with a JSON or YAML file.",
+            "Replace the tree or a part of it with a JSON or YAML file, or set fields from a table.",
             "The command prints the id of the commit.",
             "Fields and children that are not in the file are removed. Equal ones stay unchanged. The limit is 64 MiB;"
-                    + " import a larger tree in parts."
+                    + " import a larger tree in parts.",
+            "A table changes only its rows and columns, and adds missing nodes; an empty cell changes nothing."
         },
         footer = {
             "",
             "Examples:",
             "  revtree import network.yaml -m 'first inventory'",
-            "  revtree import olt.json /devices/olt-01"
+            "  revtree import olt.json /devices/olt-01",
+            "  revtree import devices.csv /devices"
         })
 public final class ImportCommand extends CommitCommand {
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The JSON or YAML file, or - for stdin.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The JSON, YAML or CSV file, or - for stdin.")
     private String file = "";
 
     @Parameters(
@@ -46,11 +52,17 @@ public final class ImportCommand extends CommitCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            converter = FormatConverter.class,
-            description = "json or yaml; by default yaml for a FILE that ends in .yaml or .yml, and json for others.")
-    private @Nullable Format format;
+            description =
+                    "json, yaml or csv; by default that of the ending .yaml, .yml, .csv or .tsv, and json for others.")
+    private @Nullable String format;
 
-    private @Nullable SubtreeText input;
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of a table, such as windows-1251; by default UTF-8, UTF-16 or windows-1252.")
+    private @Nullable String encoding;
+
+    private @Nullable ImportInput input;
 
     @Override
     protected void run(Output out) {
@@ -58,13 +70,41 @@ public final class ImportCommand extends CommitCommand {
             throw usage("give the path once, behind FILE or with --at-path");
         }
         String place = path != null ? path : atPath != null ? atPath : "/";
-        Format syntax = format == null ? Format.ofFile(file) : format;
-        SubtreeText text = new SubtreeText(
-                syntax.source(TextInput.read(file, terminal().in())), file.equals("-") ? "stdin" : file);
-        input = text;
+        ImportInput given = read();
+        input = given;
         try (TreeConnection tree = open()) {
             String base = tree.head().commit().id().toString();
-            commit(tree, out, () -> text.put(place, base, tree, options(typed(), Choices.NONE, false)));
+            commit(tree, out, () -> given.put(place, base, tree, options(typed(), Choices.NONE, false)));
+        }
+    }
+
+    private ImportInput read() {
+        String name = file.equals("-") ? "stdin" : file;
+        if (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv")) {
+            return new TableInput(TextInput.bytes(file, terminal().in()), name, charset(), terminal());
+        }
+        if (encoding != null) {
+            throw usage("--encoding is for tables; JSON and YAML are in UTF-8 or UTF-16");
+        }
+        if (format == null && file.matches("(?is).*\\.(xlsx?|ods)")) {
+            throw new CommandFault(file + " is a workbook; save its sheet as CSV, and import that");
+        }
+        return new SubtreeText(syntax().source(TextInput.read(file, terminal().in())), name);
+    }
+
+    private Format syntax() {
+        try {
+            return format == null ? Format.ofFile(file) : new FormatConverter().convert(format);
+        } catch (TypeConversionException e) {
+            throw usage("--format is json, yaml or csv, not '" + format + "'");
+        }
+    }
+
+    private @Nullable Charset charset() {
+        try {
+            return encoding == null ? null : Charset.forName(encoding);
+        } catch (IllegalArgumentException e) {
+            throw usage("there is no encoding " + encoding + "; name one such as windows-1251 or Shift_JIS");
         }
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * JSON or YAML that replaces a part of the tree: a node with everything below it, or all children of a container.
  */
-public final class SubtreeText {
+public final class SubtreeText implements ImportInput {
 
     private final JsonSource text;
     private final String name;
@@ -40,16 +40,12 @@ public final class SubtreeText {
         this.name = name;
     }
 
-    /** Returns where the text has the value of a violation of the last {@link #put}; null if it does not have the node. */
+    @Override
     public @Nullable SourceLocation locate(Violation violation) {
         return map == null ? null : map.locate(violation, isMerged);
     }
 
-    /**
-     * Replaces or adds what is at a path.
-     *
-     * @param base the commit in which the path is replaced; the write is merged with the commits since
-     */
+    @Override
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
         TypedPath place = tree.head().place(path);
         isMerged = !base.equals(tree.head().commit().id().toString());

@@ -143,7 +143,7 @@ final class JsonEdits {
         return codec.read(value, head.place(path).type());
     }
 
-    private static List<String> texts(@Nullable JsonPart list) {
+    static List<String> texts(@Nullable JsonPart list) {
         return list == null
                 ? List.of()
                 : list.items().stream().map(JsonPart::text).toList();

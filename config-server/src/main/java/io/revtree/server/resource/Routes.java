@@ -60,6 +60,7 @@ public final class Routes {
                 new Route("GET", "/v1/state", READ, StateResource::state),
                 new Route("GET", "/v1/exists", READ, StateResource::exists),
                 new Route("GET", "/v1/keys", READ, StateResource::keys),
+                new Route("POST", "/v1/table", READ, TableResource::reply),
                 new Route("GET", "/v1/violations", READ, RulesResource::violations),
                 new Route("GET", "/v1/references", READ, RulesResource::references),
                 new Route("GET", "/v1/schema", READ, SchemaResource::reply),

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.TreeSet;
 
 /** The errors in the files of a folder, which are told together. The first thousand are kept. Thread-safe. */
-final class FolderFaults {
+public final class FolderFaults {
 
     private static final int SHOWN_MAX = 1_000;
     private static final int PROBLEM_LENGTH_MAX = 1_000;
@@ -27,16 +27,16 @@ final class FolderFaults {
             .thenComparing(Fault::problem));
     private long count;
 
-    void add(String file, String problem) {
+    public void add(String file, String problem) {
         add(file, 0, 0, problem);
     }
 
-    void add(String file, InvalidJsonException fault) {
+    public void add(String file, InvalidJsonException fault) {
         String place = fault.place().isEmpty() || fault.place().equals("$") ? "" : fault.place() + ": ";
         add(file, fault.line(), fault.column(), place + fault.problem());
     }
 
-    synchronized void add(String file, int line, int column, String problem) {
+    public synchronized void add(String file, int line, int column, String problem) {
         String bounded =
                 problem.length() > PROBLEM_LENGTH_MAX ? problem.substring(0, PROBLEM_LENGTH_MAX) + "…" : problem;
         if (first.add(new Fault(file, line, column, bounded)) && ++count > SHOWN_MAX) {
@@ -54,7 +54,7 @@ final class FolderFaults {
     }
 
     /** Reports the errors and throws, if there are any. */
-    synchronized void refuse(String folder, FolderListener listener, String remedy) {
+    public synchronized void refuse(String folder, FolderListener listener, String remedy) {
         if (count == 0) {
             return;
         }

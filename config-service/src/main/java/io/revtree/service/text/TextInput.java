@@ -23,6 +23,15 @@ public final class TextInput {
 
     /** Returns the text of a file, or of stdin if the name is {@code -}. */
     public static String read(String file, InputStream stdin) {
+        try {
+            return decoded(bytes(file, stdin));
+        } catch (InvalidJsonException e) {
+            throw new InputException((file.equals("-") ? "stdin" : file) + ", " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the bytes of a file, or of stdin if the name is {@code -}. */
+    public static byte[] bytes(String file, InputStream stdin) {
         if (file.equals("-")) {
             return read(stdin, "stdin");
         }
@@ -45,16 +54,14 @@ public final class TextInput {
         return decoded(Files.readAllBytes(file));
     }
 
-    private static String read(InputStream stream, String name) {
+    private static byte[] read(InputStream stream, String name) {
         try {
             byte[] bytes = stream.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
                 throw new InputException(
                         name + " is over " + (BYTES_MAX >> 20) + " MiB; import it in parts, each with --at-path");
             }
-            return decoded(bytes);
-        } catch (InvalidJsonException e) {
-            throw new InputException(name + ", " + e.getMessage(), e);
+            return bytes;
         } catch (IOException e) {
             throw new InputException(name + " cannot be read: " + Text.reason(e), e);
         }

@@ -1,0 +1,23 @@
+package io.revtree.cli.write;
+
+import io.revtree.Violation;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.service.Outcome;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.value.SourceLocation;
+import org.jspecify.annotations.Nullable;
+
+/** The input of an import, which becomes one commit. */
+interface ImportInput {
+
+    /**
+     * Writes the input to a path.
+     *
+     * @param base the commit that is edited; the write is merged with the commits since
+     */
+    Outcome put(String path, String base, TreeConnection tree, WriteOptions options);
+
+    /** Returns where the input has the value of a violation of the last {@link #put}; null if it does not have the node. */
+    @Nullable
+    SourceLocation locate(Violation violation);
+}

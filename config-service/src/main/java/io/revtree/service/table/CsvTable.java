@@ -1,0 +1,190 @@
+package io.revtree.service.table;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecordHandler;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import de.siegmar.fastcsv.reader.FieldModifier;
+import io.revtree.service.text.InputException;
+import io.revtree.service.yaml.Encoding;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The texts of a CSV file as spreadsheets save it: in any of their encodings and separators, with a title above the header, and with empty
+ * rows and columns. Blanks around a cell are dropped unless it has quotes.
+ *
+ * @param header the row of the headings, some of which can be empty
+ * @param rows the rows below it that are not empty
+ * @param notes the guesses that the user should hear of
+ */
+public record CsvTable(Row header, List<Row> rows, List<String> notes) {
+
+    private static final String SEPARATORS = ",;\t|";
+
+    /** The first line by which a file tells Excel its separator. It is not a row. */
+    private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([,;\t|: ])\"?\\R");
+
+    /** The number of rows from which the separator and the header are told. */
+    private static final int SAMPLE_ROWS = 100;
+
+    private static final FieldModifier WITHOUT_BLANKS = new FieldModifier() {
+        @Override
+        public String modify(long line, int column, boolean isQuoted, String cell) {
+            return isQuoted ? cell : Cells.stripped(cell);
+        }
+    };
+
+    /**
+     * One row.
+     *
+     * @param number its number in a spreadsheet, from 1
+     * @param cells its texts, which can be fewer or more than the headings
+     */
+    public record Row(int number, List<String> cells) {
+        /** Returns the text in a column; an empty one behind the row's end. */
+        public String cell(int column) {
+            return column < cells.size() ? cells.get(column) : "";
+        }
+
+        /** Returns the number of columns up to the last one with a text. */
+        int width() {
+            int width = cells.size();
+            while (width > 0 && cells.get(width - 1).isEmpty()) {
+                width--;
+            }
+            return width;
+        }
+    }
+
+    /** A way to read a file, with the evidence for it: the known headings, and the rows that have the most common length. */
+    private record Dialect(char separator, int header, long known, int evenRows, int columns) {}
+
+    /** Returns whether the ending of a file's name is that of a table. */
+    public static boolean isTable(String file) {
+        return file.matches("(?is).*\\.[ct]sv");
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @param name its name in errors
+     * @param charset its encoding; null for UTF-8 or UTF-16, and else Windows-1252
+     * @param isKnown tells the headings that name fields. Without any, the header is the first row that is as wide as most
+     * @throws InputException if the file is not a table
+     */
+    public static CsvTable read(byte[] bytes, String name, @Nullable Charset charset, Predicate<String> isKnown) {
+        List<String> notes = new ArrayList<>();
+        String whole = decoded(bytes, name, charset, notes);
+        if (whole.indexOf('\0') >= 0) {
+            throw new InputException(name + " is not a text; save the sheet as CSV UTF-8");
+        }
+        Matcher declared = SEPARATOR_LINE.matcher(whole);
+        boolean isDeclared = declared.lookingAt();
+        String text = isDeclared ? whole.substring(declared.end()) : whole;
+        Dialect dialect = (isDeclared ? declared.group(1) : SEPARATORS)
+                .chars()
+                .mapToObj(separator -> dialect(text, (char) separator, isKnown))
+                .max(Comparator.comparingLong(Dialect::known)
+                        .thenComparingInt(Dialect::evenRows)
+                        .thenComparingInt(Dialect::columns))
+                .orElseThrow();
+        List<Row> rows = new ArrayList<>();
+        int broken = parse(text, dialect.separator, Integer.MAX_VALUE, rows);
+        if (broken > 0) {
+            throw new InputException(
+                    name + ", row " + broken
+                            + ": the quotes of a cell are not closed at its end, or the row is too large; write a quote within quotes as \"\"");
+        }
+        if (rows.isEmpty()) {
+            throw new InputException(name + " is empty; give a row of headings, and a row for each node");
+        }
+        Row header = rows.get(dialect.header);
+        if (dialect.header > 0) {
+            notes.add(name + ": row " + header.number + " has the headings; the rows above it are skipped");
+        }
+        return new CsvTable(header, rows.subList(dialect.header + 1, rows.size()), notes);
+    }
+
+    private static String decoded(byte[] bytes, String name, @Nullable Charset given, List<String> notes) {
+        Encoding found = Encoding.of(bytes);
+        Charset charset = given == null || found.markLength() > 0 ? found.charset() : given;
+        try {
+            return charset.newDecoder()
+                    .decode(ByteBuffer.wrap(bytes).position(found.markLength()))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            if (given != null || found.markLength() > 0) {
+                throw new InputException(name + " is not a text in " + charset + "; save the sheet as CSV UTF-8", e);
+            }
+            notes.add(name + " is not UTF-8, and is read as Windows-1252; import takes another one with --encoding");
+            return decoded(bytes, name, Charset.forName("windows-1252"), notes);
+        }
+    }
+
+    private static Dialect dialect(String text, char separator, Predicate<String> isKnown) {
+        List<Row> sample = new ArrayList<>();
+        int unused = parse(text, separator, SAMPLE_ROWS, sample);
+        List<Row> even = sample.stream()
+                .filter(row -> row.width() > 1)
+                .collect(Collectors.groupingBy(row -> row.cells.size()))
+                .values()
+                .stream()
+                .max(Comparator.<List<Row>>comparingInt(List::size)
+                        .thenComparingInt(rows -> rows.get(0).cells.size()))
+                // In a file of one column, a few cells can have a separator.
+                .filter(rows ->
+                        rows.get(0).equals(sample.get(0)) || (rows.size() > 1 && 3 * rows.size() >= sample.size()))
+                .orElse(List.of());
+        int columns = even.stream()
+                .mapToInt(Row::width)
+                .sorted()
+                .skip(Math.max(0, even.size() - 1) / 2)
+                .findFirst()
+                .orElse(1);
+        List<Long> known = sample.stream()
+                .map(row -> row.cells.stream().distinct().filter(isKnown).count())
+                .toList();
+        long most = known.stream().reduce(0L, Math::max);
+        int header = most > 0
+                ? known.indexOf(most)
+                : (int) sample.stream().takeWhile(row -> row.width() < columns).count();
+        return new Dialect(separator, header, most, even.size(), columns);
+    }
+
+    /** Adds the rows that are not empty to a list, up to a limit. Returns the number of a malformed row, at which it stops, or else 0. */
+    private static int parse(String text, char separator, int limit, List<Row> rows) {
+        Iterator<CsvRecord> records = CsvReader.builder()
+                .fieldSeparator(separator)
+                .skipEmptyLines(false)
+                .allowUnclosedQuote(false)
+                .trimWhitespacesAroundQuotes(true)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .build(CsvRecordHandler.of(cells -> cells.fieldModifier(WITHOUT_BLANKS)), text)
+                .iterator();
+        int number = 1;
+        try {
+            for (; rows.size() < limit && records.hasNext(); number++) {
+                Row row = new Row(number, records.next().getFields());
+                if (row.width() > 0) {
+                    rows.add(row);
+                }
+            }
+            return 0;
+        } catch (CsvParseException e) {
+            return number;
+        }
+    }
+}

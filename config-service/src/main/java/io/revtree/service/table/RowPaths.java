@@ -1,0 +1,159 @@
+package io.revtree.service.table;
+
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.table.CsvTable.Row;
+import io.revtree.service.value.NodeValues;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes that the rows of a table name: by their paths, by their keys, or in an empty list by their order. Used by one thread. */
+final class RowPaths {
+
+    private static final Pattern LEADING_ZEROS = Pattern.compile("(?<=^|,)0+(?=\\d+(?:,|$))");
+
+    private final TreeState state;
+    private final TypedPath place;
+    private final PathDeclaration declared;
+    private final int pathColumn;
+    private final List<TableColumn> key;
+    private final Map<ConfigPath, Row> rows = new HashMap<>();
+    private final Map<String, TypedPath> parents = new HashMap<>();
+
+    /** The children that have no row, by their folded keys, for each container that gets a new child. */
+    private final Map<ConfigPath, Map<String, String>> others = new HashMap<>();
+
+    /** Throws {@link RequestException} if the header lacks the columns that tell rows apart. */
+    RowPaths(TreeState state, TypedPath place, TableHeader header) {
+        this.state = state;
+        this.place = place;
+        this.declared = PathDeclaration.of(state.schema(), place.path());
+        this.pathColumn = header.pathColumn();
+        this.key = header.columns(place.type()).stream()
+                .filter(column -> declared.keyFields().contains(column.field().toString()))
+                .toList();
+        if (pathColumn < 0 && key.size() < declared.keyFields().size()) {
+            throw RequestException.unfit("the key of " + place.path() + " has no column; give the table "
+                    + String.join(" and ", declared.keyFields()));
+        }
+        if (pathColumn < 0 && key.isEmpty() && state.count(place.path().toString()) > 0) {
+            throw RequestException.unfit("the children of " + place.path() + " have no keys; name them in a column "
+                    + TableColumn.PATH + ", as find --format csv does, or empty the container first");
+        }
+    }
+
+    /** Returns the position of the first column that names a node. */
+    int column() {
+        return pathColumn < 0 && !key.isEmpty() ? key.get(0).index() : pathColumn;
+    }
+
+    /**
+     * Returns the node of the next row.
+     *
+     * @throws ConfigException if the row names none, or that of an earlier row
+     */
+    TypedPath add(Row row) {
+        TypedPath node = pathColumn < 0 ? byKey(row) : byPath(row.cell(pathColumn));
+        Row earlier = rows.putIfAbsent(node.path(), row);
+        if (earlier != null) {
+            throw RequestException.unfit(
+                    node.path() + " is in row " + earlier.number() + " too; give each node one row");
+        }
+        return node;
+    }
+
+    /** Returns the row of a node; null if it has none. */
+    @Nullable
+    Row rowOf(ConfigPath node) {
+        return rows.get(node);
+    }
+
+    private TypedPath byPath(String path) {
+        TypedPath node = path.startsWith("/") ? typed(ConfigPath.parse(path)) : null;
+        if (node == null || node.isContainer() || !node.path().startsWith(place.path())) {
+            throw RequestException.unfit(TableColumn.PATH + ": give the path of a node in " + place.path());
+        }
+        return node;
+    }
+
+    /** Returns the place of a path. A server is asked once for each container. */
+    private TypedPath typed(ConfigPath path) {
+        TypedPath above =
+                path.isRoot() ? null : parents.computeIfAbsent(path.above().toString(), state::place);
+        String canonical = above != null && above.isContainer()
+                ? PathDeclaration.of(state.schema(), above.path()).canonicalKey(last(path))
+                : null;
+        return above == null || canonical == null
+                ? state.place(path.toString())
+                : new TypedPath(above.path().with(canonical), above.type(), false);
+    }
+
+    private static String last(ConfigPath path) {
+        return path.segments().get(path.segments().size() - 1);
+    }
+
+    private TypedPath byKey(Row row) {
+        Message child = DynamicMessage.getDefaultInstance(place.type());
+        for (TableColumn column : key) {
+            NestedValue part = NodeValues.of(state.schema(), child).at(column.field());
+            String cell = row.cell(column.index());
+            child = cell.isEmpty() ? child : part.replacedBy(Cells.read(cell, column, part));
+        }
+        ConfigPath path = place.path()
+                .with(declared.keyOf(child, rows.size(), place.path().toString()));
+        if (!key.isEmpty()
+                && key.stream().allMatch(column -> row.cell(column.index()).isBlank())
+                && !state.exists(path.toString())) {
+            throw RequestException.unfit(key.get(0).heading() + ": the key is empty; fill it in, or remove the row");
+        }
+        return new TypedPath(path, place.type(), false);
+    }
+
+    /**
+     * Checks the key of a node with the values of its row, after all rows were added.
+     *
+     * @throws ConfigException if the key is not that of the path, or if a new one looks like a slip for a key that exists
+     */
+    void checkKey(ConfigPath path, Message node, boolean isNew) {
+        PathDeclaration container = pathColumn < 0 ? declared : PathDeclaration.of(state.schema(), path);
+        if (container.keyFields().isEmpty()) {
+            return;
+        }
+        String given = last(path);
+        if (pathColumn >= 0 && !container.keyOf(node, 0, path.toString()).equals(given)) {
+            throw RequestException.unfit(String.join(" and ", container.keyFields()) + " must have the key of " + path
+                    + "; only mv renames a node");
+        }
+        Map<String, String> unnamed = isNew ? others.computeIfAbsent(path.above(), this::withoutRows) : Map.of();
+        String near = unnamed.isEmpty() ? null : unnamed.get(folded(given));
+        if (near != null) {
+            throw RequestException.unfit(
+                    path + " would be added beside " + near + "; correct the key, or give both a row");
+        }
+    }
+
+    private Map<String, String> withoutRows(ConfigPath container) {
+        try (Stream<String> keys =
+                state.exists(container.toString()) ? state.keys(container.toString()) : Stream.empty()) {
+            return keys.filter(each -> !rows.containsKey(container.with(each)))
+                    .collect(Collectors.toMap(RowPaths::folded, each -> each, (first, second) -> first));
+        }
+    }
+
+    /** Returns a key without what spreadsheets and their users change: the case of letters, and zeros before a number. */
+    private static String folded(String key) {
+        return LEADING_ZEROS.matcher(key.toLowerCase(Locale.ROOT)).replaceAll("");
+    }
+}

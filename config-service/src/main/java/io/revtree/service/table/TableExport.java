@@ -1,0 +1,162 @@
+package io.revtree.service.table;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
+import de.siegmar.fastcsv.writer.QuoteStrategy;
+import io.revtree.FoundNode;
+import io.revtree.InvalidPathException;
+import io.revtree.Schema;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.FieldValues;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.internal.util.memory.WorkMemory;
+import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
+import io.revtree.service.value.NodeValues;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes of a pattern as CSV, which {@link TableImport} reads without a change. It holds one row at a time. */
+public final class TableExport {
+
+    /** Keeps the blanks around a cell, and a cell together for a reader that tries other separators. */
+    private static final QuoteStrategy QUOTES = new QuoteStrategy() {
+        @Override
+        public boolean quoteValue(int line, int column, String cell) {
+            return !cell.equals(Cells.stripped(cell))
+                    || cell.contains(";")
+                    || cell.contains("\t")
+                    || cell.contains("|");
+        }
+    };
+
+    /** The heap for a character in its cell, in its row and in the answer. */
+    private static final long BYTES_PER_CHAR = 12;
+
+    private final Schema schema;
+    private final Supplier<Stream<FoundNode>> nodes;
+    private final List<String> headings;
+    private final List<Map<String, TableColumn>> columns = new ArrayList<>();
+
+    /**
+     * Checks the columns of a table.
+     *
+     * @param given field paths, or {@code _path}; none for {@link #identity} and all fields that a node has set, except secrets
+     * @param nodes returns the rows; it is called twice if no columns are given
+     * @throws RequestException if no node of the pattern can have a column
+     */
+    public TableExport(TreeState state, String pattern, List<String> given, Supplier<Stream<FoundNode>> nodes) {
+        this.schema = state.schema();
+        this.nodes = nodes;
+        this.headings = (given.isEmpty()
+                        ? Stream.concat(identity(state, pattern).stream(), setFields())
+                        : given.stream())
+                .distinct()
+                .toList();
+        List<Descriptor> types = schema.typesOf(pattern);
+        for (String heading : headings) {
+            columns.add(
+                    heading.equals(TableColumn.PATH)
+                            ? Map.of()
+                            : TableColumn.byType(columns.size(), heading, types, schema));
+        }
+    }
+
+    /** Returns the columns that tell the nodes of a pattern apart: the key for the children of one container, and otherwise the path. */
+    public static List<String> identity(TreeState state, String pattern) {
+        if (pattern.matches("[^*]+/\\*")) {
+            TypedPath above = state.place(pattern.substring(0, pattern.length() - 2));
+            List<String> key = PathDeclaration.of(state.schema(), above.path()).keyFields();
+            if (above.isContainer() && !key.isEmpty()) {
+                return key;
+            }
+        }
+        return List.of(TableColumn.PATH);
+    }
+
+    private Stream<String> setFields() {
+        Map<String, SortedMap<int[], String>> byType = new LinkedHashMap<>();
+        try (Stream<FoundNode> all = nodes.get()) {
+            all.forEach(node -> addFields(
+                    node.message(),
+                    new int[0],
+                    "",
+                    byType.computeIfAbsent(
+                            node.message().getDescriptorForType().getFullName(),
+                            type -> new TreeMap<>(Arrays::compare))));
+        }
+        return byType.values().stream().flatMap(fields -> fields.values().stream());
+    }
+
+    /** Adds the paths of a message's values, by their positions in the schema. */
+    private void addFields(Message message, int[] above, String prefix, SortedMap<int[], String> fields) {
+        if (!JsonCodec.hasFieldsAsMembers(message.getDescriptorForType())) {
+            return;
+        }
+        message.getAllFields().forEach((field, value) -> {
+            if (schema.isSecret(field) || field.isExtension()) {
+                return;
+            }
+            int[] position = Arrays.copyOf(above, above.length + 1);
+            position[above.length] = field.getIndex();
+            if (FieldValues.hasFields(field)) {
+                addFields((Message) value, position, prefix + field.getName() + ".", fields);
+            } else {
+                fields.putIfAbsent(position, prefix + field.getName());
+            }
+        });
+    }
+
+    /** Passes on the header and each row, with its line feed. */
+    public void write(Consumer<String> out) {
+        StringWriter line = new StringWriter();
+        CsvWriter csv = CsvWriter.builder()
+                .lineDelimiter(LineDelimiter.LF)
+                .quoteStrategy(QUOTES)
+                .bufferSize(0)
+                .build(line);
+        Consumer<List<String>> row = cells -> {
+            csv.writeRecord(cells);
+            out.accept(line.toString());
+            line.getBuffer().setLength(0);
+        };
+        try (Stream<FoundNode> all = nodes.get()) {
+            row.accept(headings.stream().map(Cells::guarded).toList());
+            all.map(this::cells).forEachOrdered(row);
+        }
+    }
+
+    private List<String> cells(FoundNode node) {
+        NestedValue values = NodeValues.of(schema, node.message());
+        String type = node.message().getDescriptorForType().getFullName();
+        WorkMemory.Tally memory = new WorkMemory.Tally();
+        List<String> cells = new ArrayList<>();
+        for (Map<String, TableColumn> column : columns) {
+            String cell = column.isEmpty() ? node.path() : cell(values, column.get(type));
+            memory.add(BYTES_PER_CHAR * cell.length());
+            cells.add(cell);
+        }
+        return cells;
+    }
+
+    private static String cell(NestedValue node, @Nullable TableColumn column) {
+        try {
+            return column == null ? "" : Cells.of(node.at(column.field()));
+        } catch (InvalidPathException e) {
+            return ""; // a list is shorter, or an Any or free JSON has another shape
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package io.revtree.service.table;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
+import io.revtree.FoundNode;
+import io.revtree.Schema;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.TextPosition;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
+import io.revtree.service.folder.FolderFaults;
+import io.revtree.service.folder.FolderListener;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.Search;
+import io.revtree.service.request.Write;
+import io.revtree.service.table.CsvTable.Row;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.Text;
+import io.revtree.service.value.Assignments;
+import io.revtree.service.value.MaskedValues;
+import io.revtree.service.value.SourceLocation;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The edits that give nodes the values of a table, and add the missing nodes. Other nodes, other fields and the fields of empty cells stay
+ * as they are. All errors are found before anything is written. For one import.
+ */
+public final class TableImport {
+
+    /** The number of nodes that a search reads for the price of one that is read by its path, from a server. */
+    private static final int NODES_PER_REQUEST = 100;
+
+    private final String name;
+    private final TreeState state;
+    private final Schema schema;
+    private final FolderFaults faults = new FolderFaults();
+    private final Descriptor type;
+    private final CsvTable table;
+    private final TableHeader header;
+    private final @Nullable RowPaths paths;
+    private final List<Edit> edits = new ArrayList<>();
+    private int added;
+    private int filled;
+    private int overwritten;
+
+    /**
+     * Reads a table and its header.
+     *
+     * @param name the name of the file in errors
+     * @param charset its encoding; null to find that out
+     * @param path the container of the rows, or any place above them if they have paths
+     * @throws InputException if the file is not a table for that place
+     */
+    public TableImport(byte[] bytes, String name, @Nullable Charset charset, TreeState state, String path) {
+        this.name = name;
+        this.state = state;
+        this.schema = state.schema();
+        TypedPath place = state.place(path);
+        List<Descriptor> types = schema.typesOf(place.path().with("**").toString());
+        Predicate<String> isHeading = TableColumn.headingsOf(types);
+        this.table = CsvTable.read(bytes, name, charset, isHeading);
+        Row top = table.header();
+        if (top.cells().stream().noneMatch(isHeading)) { // the row is not quoted, since it may have secrets
+            throw new InputException(name + " has no row of headings; put the names of fields of "
+                    + place.type().getFullName() + " above the columns");
+        }
+        this.header = new TableHeader(top, place, types, schema, (problem, column) -> fault(top, column, problem));
+        if (header.pathColumn() < 0 && !place.isContainer()) {
+            throw new InputException(path + " is not a container; name the container of the rows behind " + name
+                    + ", or give them a column " + TableColumn.PATH);
+        }
+        this.paths = attempt(top, -1, () -> new RowPaths(state, place, header));
+        this.type = place.type();
+    }
+
+    /** Returns the guesses about the file that the user should hear of. */
+    public List<String> notes() {
+        return table.notes();
+    }
+
+    /**
+     * Returns the edits of the state.
+     *
+     * @param listener hears of the number of rows that were read, and of the errors
+     * @throws InputException if the table has errors
+     */
+    public List<Edit> edits(FolderListener listener) {
+        IntConsumer progress = listener.steps().apply("read");
+        RowPaths named = paths;
+        List<TypedPath> nodes = new ArrayList<>();
+        for (Row row : table.rows()) {
+            TypedPath node = named == null ? null : attempt(row, named.column(), () -> named.add(row));
+            if (node != null) {
+                nodes.add(node);
+            } else if (header.pathColumn() < 0) {
+                MaskedValues unused =
+                        assign(row, DynamicMessage.getDefaultInstance(type), false); // for its other errors
+            }
+        }
+        if (named != null) {
+            Map<String, Message> present = read(nodes, named);
+            for (int i = 0; i < nodes.size(); i++) {
+                edit(nodes.get(i), present.remove(nodes.get(i).path().toString()), named);
+                progress.accept(i + 1);
+            }
+        }
+        faults.refuse(name, listener, "; nothing was committed");
+        return edits;
+    }
+
+    /** Returns the effect of the edits in words. */
+    public String summary() {
+        return Text.count(table.rows().size(), "row", "rows") + ": " + Text.count(added, "node", "nodes") + " added, "
+                + Text.count(overwritten, "value", "values") + " overwritten, " + filled + " newly set";
+    }
+
+    /** Returns the row and the column with a value of a node; null if the node has no row. */
+    public @Nullable SourceLocation locate(String path, String field) {
+        Row row = paths == null ? null : paths.rowOf(ConfigPath.parse(path));
+        if (row == null) {
+            return null;
+        }
+        int column = header
+                .columns(TypedPath.of(schema.root(), ConfigPath.parse(path)).type())
+                .stream()
+                .filter(each -> (field + ".").replace('[', '.').startsWith((each.field() + ".").replace('[', '.')))
+                .mapToInt(TableColumn::index)
+                .findFirst()
+                .orElse(0);
+        return new SourceLocation(name, new TextPosition(row.number(), column + 1));
+    }
+
+    /** Returns those of the nodes that exist, by their paths. */
+    private Map<String, Message> read(List<TypedPath> nodes, RowPaths named) {
+        Map<String, Message> present = new HashMap<>();
+        nodes.stream()
+                .map(TypedPath::path)
+                .collect(Collectors.groupingBy(path -> path.isRoot() ? path : path.above()))
+                .forEach((above, children) -> {
+                    if (!state.exists(above.toString())) {
+                        return;
+                    }
+                    if (TypedPath.of(schema.root(), above).isContainer()
+                            && state.count(above.toString()) / NODES_PER_REQUEST < children.size()) {
+                        try (Stream<FoundNode> all = state.find(new Search(above + "/*", List.of(), null))) {
+                            all.filter(node -> named.rowOf(ConfigPath.parse(node.path())) != null)
+                                    .forEach(node -> present.put(node.path(), node.message()));
+                        }
+                    } else {
+                        children.stream()
+                                .map(ConfigPath::toString)
+                                .filter(state::exists)
+                                .forEach(path -> present.put(path, state.get(path, 0)));
+                    }
+                });
+        return present;
+    }
+
+    private void edit(TypedPath node, @Nullable Message present, RowPaths named) {
+        ConfigPath path = node.path();
+        Row row = Objects.requireNonNull(named.rowOf(path));
+        int changedBefore = filled + overwritten;
+        MaskedValues values = assign(
+                row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present, present != null);
+        try {
+            named.checkKey(path, values.message(), present == null);
+        } catch (ConfigException e) {
+            fault(row, named.column(), String.valueOf(e.getMessage()));
+        }
+        if (present == null) {
+            added++;
+            edits.add(
+                    PathDeclaration.of(schema, path).isContainer()
+                            ? new Edit.Add(path.above().toString(), values.message(), false)
+                            : new Edit.Put(path.toString(), values.message(), false));
+        } else if (filled + overwritten > changedBefore || table.rows().size() <= Write.EDITS_MAX) {
+            // An unchanged row is sent while a server takes that many, since it may rely on an unconfirmed commit.
+            edits.add(new Edit.Update(
+                    path.toString(),
+                    new Patch.Fields(values.masked(), values.mask().getPathsList())));
+        }
+    }
+
+    /** Returns a node with the values of a row. */
+    private MaskedValues assign(Row row, Message node, boolean isCounted) {
+        header.refuseStrays(row, node.getDescriptorForType(), (problem, column) -> fault(row, column, problem));
+        Assignments assignments = Assignments.toSet(List.of(), node, schema);
+        for (TableColumn column : header.columns(node.getDescriptorForType())) {
+            String cell = row.cell(column.index());
+            if (cell.isEmpty()) {
+                continue;
+            }
+            try {
+                assignments.compute(column.heading(), column.field(), place -> {
+                    Object value = Cells.read(cell, column, place);
+                    if (isCounted) {
+                        count(place, value);
+                    }
+                    return value;
+                });
+            } catch (ConfigException e) {
+                fault(row, column.index(), String.valueOf(e.getMessage()));
+            }
+        }
+        return assignments.update();
+    }
+
+    private void count(NestedValue place, @Nullable Object value) {
+        if (Objects.equals(value, place.value())
+                || Objects.equals(value, place.orDefault().value())) {
+            return;
+        }
+        if (place.value() == null) {
+            filled++;
+        } else {
+            overwritten++;
+        }
+    }
+
+    /** Returns the result of a step; null if it is refused, which is an error of a cell. */
+    private <T> @Nullable T attempt(Row row, int column, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (ConfigException e) {
+            fault(row, column, String.valueOf(e.getMessage()));
+            return null;
+        }
+    }
+
+    private void fault(Row row, int column, String problem) {
+        faults.add(name, row.number(), column + 1, problem);
+    }
+}
