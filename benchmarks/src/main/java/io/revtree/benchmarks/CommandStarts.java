@@ -124,4 +124,27 @@ public class CommandStarts extends SideBySide {
             Thread.currentThread().interrupt();
         }
     }
+
+    /** Runs a command, and returns the lines of its stdout and stderr. */
+    static List<String> output(String store, Path folder, String... arguments) {
+        List<String> program = new ArrayList<>(List.of(own().resolve("revtree").toString()));
+        program.addAll(List.of(arguments));
+        Path output = folder.resolve("output.txt");
+        ProcessBuilder builder =
+                new ProcessBuilder(program).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().put("REVTREE_STORE", store);
+        try {
+            int code = builder.start().waitFor();
+            if (code != 0) {
+                throw new IllegalStateException(
+                        program + " ended with exit code " + code + ": " + Files.readString(output));
+            }
+            return Files.readAllLines(output);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
 }

@@ -3,10 +3,8 @@ package io.revtree.benchmarks;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -88,27 +86,7 @@ public class FolderPlans extends SideBySide {
         return "rocksdb:" + folder.resolve("store");
     }
 
-    /** Runs a command, and returns the lines of its stdout and stderr. */
     private List<String> run(String... arguments) {
-        List<String> program =
-                new ArrayList<>(List.of(CommandStarts.own().resolve("revtree").toString()));
-        program.addAll(List.of(arguments));
-        Path output = folder.resolve("output.txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(program).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().put("REVTREE_STORE", url());
-        try {
-            int code = builder.start().waitFor();
-            if (code != 0) {
-                throw new IllegalStateException(
-                        program + " ended with exit code " + code + ": " + Files.readString(output));
-            }
-            return Files.readAllLines(output);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return CommandStarts.output(url(), folder, arguments);
     }
 }

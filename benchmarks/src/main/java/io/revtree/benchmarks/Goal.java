@@ -225,6 +225,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     RuledCommits.goals(),
                     SealedImports.goals(),
                     Migrations.goals(),
+                    BulkCommands.goals(),
                     Rollbacks.goals(),
                     GrantedCalls.goals(),
                     OpenProposals.goals(),
