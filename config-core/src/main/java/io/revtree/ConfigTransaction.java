@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -291,6 +292,11 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }));
             return at;
         });
+    }
+
+    /** See {@link Bridge#forbid}. */
+    void forbid(Predicate<ConfigChange> changes) {
+        conditions.forbid(changes);
     }
 
     /** See {@link Bridge#recall}. */

@@ -12,6 +12,7 @@ import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
@@ -90,5 +91,10 @@ final class CoreBridge implements Bridge {
     @Override
     public Message recall(ConfigTransaction transaction, String path, FieldPath field, String revision) {
         return transaction.recall(path, field, revision);
+    }
+
+    @Override
+    public void forbid(ConfigTransaction transaction, Predicate<ConfigChange> changes) {
+        transaction.forbid(changes);
     }
 }

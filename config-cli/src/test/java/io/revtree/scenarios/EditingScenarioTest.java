@@ -52,6 +52,15 @@ class EditingScenarioTest extends Scenarios {
     }
 
     @Scenario
+    void allNodesThatMeetConditionsArePatchedOrRemovedInOneCommit() {
+        commit(patch("/services/*", "{replicas: 77}").where("id~^(api|db)$"));
+        assertThat(lastChanges()).hasSize(2).allMatch(line -> line.endsWith("-> 77"));
+
+        commit(remove("/services/*").where("replicas>76").where("id!=api"));
+        assertThat(lastChanges()).hasSize(2).allMatch(line -> line.startsWith("- /services/db"));
+    }
+
+    @Scenario
     void aPatchKeepsOtherFieldsAndChildrenAndReplacesAList() {
         commit(patch(API, "{replicas: 7, zones: [north]}"));
         assertThat(lastChanges())

@@ -151,7 +151,7 @@ final class GrpcDoor implements ApiDoor {
             if (option.getKey().equals("take")) {
                 choices.add(option.getValue());
                 request.put("take", choices);
-            } else {
+            } else if (!option.getKey().equals("where")) {
                 request.put(option.getKey(), option.getValue());
             }
         }
@@ -183,7 +183,9 @@ final class GrpcDoor implements ApiDoor {
     }
 
     private static Map<String, Object> edit(Write write, String name, JsonElement value) {
-        return Map.of("edits", List.of(Map.<String, Object>of("path", write.path(), name, value)));
+        return Map.of(
+                "edits",
+                List.of(Map.<String, Object>of("path", write.path(), name, value, "where", write.conditions())));
     }
 
     /** Returns the value of a write as an {@code Any}. */
@@ -191,7 +193,8 @@ final class GrpcDoor implements ApiDoor {
         JsonObject node = write.value().getAsJsonObject().deepCopy();
         node.addProperty(
                 "@type",
-                "type.googleapis.com/" + schema(write.path(), write.branch()).getType());
+                "type.googleapis.com/"
+                        + schema(write.path().replace("*", "0"), write.branch()).getType());
         return node;
     }
 

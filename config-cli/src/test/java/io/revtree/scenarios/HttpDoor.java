@@ -110,9 +110,24 @@ record HttpDoor(URI server, String token) implements ApiDoor {
     @Override
     public Outcome write(Write write) {
         String options = write.options().stream()
+                        .filter(option -> !option.getKey().equals("where"))
                         .map(option -> and(option.getKey(), option.getValue()))
                         .collect(joining())
                 + and("dry_run", Boolean.toString(write.isDryRun()));
+        if (!write.conditions().isEmpty()) {
+            Map<String, Object> edit = Map.of(
+                    "op",
+                    write.verb().name().toLowerCase(Locale.ROOT),
+                    "path",
+                    write.path(),
+                    "where",
+                    write.conditions(),
+                    "value",
+                    write.value());
+            JsonObject answer = json(send(
+                    "POST", "/v1/commits" + query(options), new Gson().toJsonTree(Map.of("edits", List.of(edit)))));
+            return Answers.outcome(answer, answer);
+        }
         String node = "/v1/tree" + write.path() + query(options);
         String place = query(options + and("path", write.path()));
         String revision = and("rev", write.revision());

@@ -120,6 +120,10 @@ class ShellParityTest {
     private final Map<String, String> inputs = new TreeMap<>(Map.of(
             "web.yaml",
             "id: web\nvendor: no\nports: [{number: 1}]\n",
+            "services.csv",
+            "ID;Replicas\nt-1;1\nt-2;2\n",
+            "ports.csv",
+            "_path,number,replicas\n/services/t-1,,0\n/services/t-1/ports/81,81,\n",
             "owner/app.proto",
             Stage.schemaWith("string owner = 20;"),
             "renamed/app.proto",

@@ -89,6 +89,19 @@ record Write(
         return with("message", text);
     }
 
+    /** Returns this patch or removal for all nodes of its pattern that meet a condition. */
+    Write where(String condition) {
+        return with("where", condition);
+    }
+
+    /** Returns the conditions, which HTTP and gRPC have in the edit. */
+    List<String> conditions() {
+        return options.stream()
+                .filter(option -> option.getKey().equals("where"))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
     Write on(String branch) {
         return with("branch", branch);
     }

@@ -4,6 +4,8 @@ package io.revtree.simulation;
 enum Action {
     SET(16),
     SET_PROFILE(3),
+    SET_WHERE(2),
+    IMPORT_TABLE(2),
     ADD(2),
     REMOVE(1),
     MOVE(4),

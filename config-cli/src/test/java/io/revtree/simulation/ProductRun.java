@@ -194,6 +194,8 @@ final class ProductRun {
         switch (step.action()) {
             case SET -> tree.set(step, step.branch());
             case SET_PROFILE -> tree.setProfile(step);
+            case SET_WHERE -> tree.setWhere(step);
+            case IMPORT_TABLE -> tree.importTable(step);
             case ADD -> tree.add(step);
             case REMOVE -> tree.remove(step);
             case MOVE -> tree.move(step);

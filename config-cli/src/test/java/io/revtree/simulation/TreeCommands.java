@@ -7,13 +7,18 @@ import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.LogQuery;
 import io.revtree.service.TreeHead;
+import io.revtree.service.folder.FolderListener;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
+import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
+import io.revtree.service.table.TableImport;
 import io.revtree.status.TargetQuery;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The commands that edit and read the tree, each with the change that its user expects. */
@@ -65,6 +70,42 @@ final class TreeCommands {
                 "set " + cell + "=" + value,
                 Intent.exactly(Map.of(cell, value)),
                 assignment(cell, value));
+    }
+
+    void setWhere(Step step) {
+        Values site = product.plain(step.branch()).within(step.team().site());
+        String first = site.get(step.device(site), "name");
+        String value = step.value("vlan");
+        Map<Cell, String> cells = site.devices().stream()
+                .filter(path -> site.get(path, "name").compareTo(first) >= 0)
+                .collect(Collectors.toMap(path -> new Cell(path, "vlan"), path -> value));
+        String pattern = step.team().site() + "/devs/*";
+        calls.write(
+                step,
+                step.branch(),
+                "set " + pattern + " --where 'name>=" + first + "' vlan=" + value,
+                Intent.exactly(cells),
+                Write.Edits.of(new Edit.Update(pattern, new Patch.Assigned(List.of("vlan=" + value))))
+                        .selecting(List.of("name>=" + first)));
+    }
+
+    void importTable(Step step) {
+        Cell cell = step.cell(product.plain(step.branch()));
+        String value = step.value(cell.field());
+        byte[] table = ("_path," + cell.field() + "\n" + cell.path() + "," + value).getBytes(StandardCharsets.UTF_8);
+        calls.write(
+                step,
+                step.branch(),
+                "import a table with " + cell + "=" + value,
+                Intent.exactly(Map.of(cell, value)),
+                (head, options) -> {
+                    FolderListener refusing = new FolderListener(done -> rows -> {}, errors -> {
+                        throw RequestException.unfit(errors.toString());
+                    });
+                    List<Edit> edits = new TableImport(table, "table", null, head, "/").edits(refusing);
+                    return head.write(
+                            new Write.Edits(edits, List.of(), head.commit().id().toString()), options);
+                });
     }
 
     void add(Step step) {

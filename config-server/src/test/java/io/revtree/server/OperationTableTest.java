@@ -54,6 +54,7 @@ class OperationTableTest {
             GET /v1/references        ListReferences
             GET /v1/schema            GetSchema
             POST /v1/schema           ChangeSchema
+            POST /v1/table            none: it writes CSV for downloads
             POST /v1/parse            none: it reads JSON and YAML for editors
             POST /v1/seal             Seal
             GET /v1/log               Log

@@ -104,6 +104,17 @@ final class RequestDraw {
             case "move" -> "{\"edits\": [%s]}".formatted(edit("move", node, "to", quoted(pick(sibling(), cousin()))));
             case "replace" ->
                 "{\"edits\": [%s]}".formatted(edit("replace", container(), "value", filled("[$deep]|[]")));
+            case "bulk" ->
+                "{\"edits\": [{%s, \"path\": %s, \"where\": [%s]}]}"
+                        .formatted(
+                                pick("\"op\": \"remove\"", "\"op\": \"assign\", \"value\": [\"size=2\"]"),
+                                quoted(pick(node, variable("pattern"))),
+                                quoted(pick("size>0", "size!=1")));
+            case "table" ->
+                "{\"pattern\": %s%s}"
+                        .formatted(
+                                quoted(variable("pattern")),
+                                pick("", ", \"where\": [\"size<2\"]", ", \"paths\": [" + quoted(node) + "]"));
             case "folder" -> folder();
             case "grpcFile" ->
                 "{\"path\": %s, \"value\": %s}"

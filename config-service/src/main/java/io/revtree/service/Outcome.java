@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param proposal the proposal that the write has opened or landed; null for other writes
  * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks undo a part of this write
  * @param reach the targets that a dry run would make due, for each reconciler of the branch; none while there are conflicts
+ * @param selection the nodes that an edit with conditions has selected; null for other writes
  */
 public record Outcome(
         @Bind(value = LOWER_CASE, name = "outcome", after = "committed")
@@ -53,7 +54,8 @@ public record Outcome(
         @Nullable DeadlineStatus deadline,
         @Nullable Proposal proposal,
         @Bind(value = OMIT_EMPTY, after = "deadline") List<DeadlineStatus> reliesOn,
-        @Bind(OMIT_EMPTY) List<Reach> reach) {
+        @Bind(OMIT_EMPTY) List<Reach> reach,
+        @Nullable NodeSelection selection) {
 
     /** The outcome of a write that had nothing to change. */
     public static final Outcome UNCHANGED = new Outcome(
@@ -69,7 +71,8 @@ public record Outcome(
             null,
             null,
             List.of(),
-            List.of());
+            List.of(),
+            null);
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -96,7 +99,8 @@ public record Outcome(
                 null,
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Returns the outcome of a dry run, with at most so many of its changes. */
@@ -114,7 +118,8 @@ public record Outcome(
                 null,
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Returns whether the branch has moved. JSON says so only if it has not; otherwise it has the members of the commit. */
@@ -133,37 +138,42 @@ public record Outcome(
 
     /** Returns this outcome with another selection of its changes. */
     public Outcome showing(FirstChanges some) {
-        return with(some, undone, result, deadline, proposal, reliesOn, reach);
+        return with(some, undone, result, deadline, proposal, reliesOn, reach, selection);
     }
 
     /** Returns this outcome as that of an undo. */
     public Outcome undoing(Commit target) {
-        return with(changes, target, result, deadline, proposal, reliesOn, reach);
+        return with(changes, target, result, deadline, proposal, reliesOn, reach, selection);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
     public Outcome leaving(@Nullable Message node) {
-        return with(changes, undone, node, deadline, proposal, reliesOn, reach);
+        return with(changes, undone, node, deadline, proposal, reliesOn, reach, selection);
     }
 
     /** Returns this outcome with the state of its commit's deadline. */
     public Outcome waiting(@Nullable DeadlineStatus status) {
-        return with(changes, undone, result, status, proposal, reliesOn, reach);
+        return with(changes, undone, result, status, proposal, reliesOn, reach, selection);
     }
 
     /** Returns this outcome with the proposal that it belongs to. */
     public Outcome of(Proposal opened) {
-        return with(changes, undone, result, deadline, opened, reliesOn, reach);
+        return with(changes, undone, result, deadline, opened, reliesOn, reach, selection);
     }
 
     /** Returns this outcome with the waiting commits that it relies on. */
     public Outcome relyingOn(List<DeadlineStatus> waiting) {
-        return with(changes, undone, result, deadline, proposal, waiting, reach);
+        return with(changes, undone, result, deadline, proposal, waiting, reach, selection);
     }
 
     /** Returns this outcome with the targets that it would make due. */
     public Outcome reaching(List<Reach> targets) {
-        return with(changes, undone, result, deadline, proposal, reliesOn, targets);
+        return with(changes, undone, result, deadline, proposal, reliesOn, targets, selection);
+    }
+
+    /** Returns this outcome with the nodes that its edit has selected. */
+    public Outcome selecting(NodeSelection nodes) {
+        return with(changes, undone, result, deadline, proposal, reliesOn, reach, nodes);
     }
 
     private Outcome with(
@@ -173,7 +183,8 @@ public record Outcome(
             @Nullable DeadlineStatus deadline,
             @Nullable Proposal proposal,
             List<DeadlineStatus> reliesOn,
-            List<Reach> reach) {
+            List<Reach> reach,
+            @Nullable NodeSelection selection) {
         return new Outcome(
                 kind,
                 commit,
@@ -187,6 +198,7 @@ public record Outcome(
                 deadline,
                 proposal,
                 reliesOn,
-                reach);
+                reach,
+                selection);
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.service;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.FoundNode;
@@ -54,6 +55,20 @@ public interface TreeState extends NodeReader {
      * @throws NodeNotFoundException if the schema has no such place
      */
     TypedPath place(String path);
+
+    /**
+     * Returns the type of the nodes that a pattern matches.
+     *
+     * @throws RequestException if they have several
+     */
+    default Descriptor typeOf(String pattern) {
+        List<Descriptor> types = schema().typesOf(pattern);
+        if (types.size() != 1) {
+            throw RequestException.unfit(pattern + " matches nodes of " + types.size()
+                    + " types; give FIELD=VALUE, or a pattern for one type");
+        }
+        return types.get(0);
+    }
 
     /** Returns whether there is a node at a path. */
     boolean exists(String path);

@@ -27,6 +27,7 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.FieldAssignment;
+import io.revtree.service.value.FieldCondition;
 import io.revtree.service.value.SourceLocation;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -140,16 +141,22 @@ public abstract class CommitCommand extends ServiceCommand {
      * message can outlive a value, which may be a secret. It has at most 200 characters.
      */
     final String typed() {
-        OptionSpec field = spec().findOption("--field");
+        Stream<String> conditions = valuesOf("--where")
+                .map(each -> "--where " + FieldCondition.withoutValue(each).split("\\[", 2)[0]);
         Stream<String> arguments = spec().positionalParameters().stream()
                 .flatMap(argument -> argument.originalStringValues().stream())
                 .map(value -> value.startsWith("/") ? value : FieldAssignment.withoutValue(value));
-        String text = Stream.concat(arguments, field == null ? Stream.empty() : field.originalStringValues().stream())
+        String text = Stream.concat(Stream.concat(arguments, valuesOf("--field")), conditions)
                 .map(value -> " " + Text.plain(value))
                 .collect(Collectors.joining("", spec().name(), ""));
         return text.codePointCount(0, text.length()) <= TYPED_MAX
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, TYPED_MAX - 1)) + "…";
+    }
+
+    private Stream<String> valuesOf(String name) {
+        OptionSpec option = spec().findOption(name);
+        return option == null ? Stream.empty() : option.originalStringValues().stream();
     }
 
     /** Returns the remedy for conflicts, as a sentence without a full stop. */

@@ -57,7 +57,7 @@ abstract class FieldsCommand extends WriteCommand {
             throw usage("give either FIELD=VALUE, --json or --yaml");
         }
         if (!arguments.isEmpty()) {
-            return tree -> Write.Edits.of(edit(arguments, tree));
+            return tree -> write(edit(arguments, tree), tree);
         }
         if (json != null) {
             return request(Format.JSON.source(json), "--json");
@@ -71,13 +71,18 @@ abstract class FieldsCommand extends WriteCommand {
         return tree -> {
             Parsed parsed = edit(new SourceMap.Source(name, object, tree.head().schema()), tree);
             map = parsed.map();
-            return Write.Edits.of(parsed.edit());
+            return write(parsed.edit(), tree);
         };
     }
 
     @Override
     protected final @Nullable SourceLocation locate(Violation violation) {
         return map == null || json != null || yaml != null ? null : map.locate(violation);
+    }
+
+    /** Returns the write of the edit. */
+    Write write(Edit edit, TreeConnection tree) {
+        return Write.Edits.of(edit);
     }
 
     /** An edit, with the map of the text that it was read from. */

@@ -2,11 +2,11 @@ package io.revtree.cli.write;
 
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
-import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  revtree rm /devices/onu-01-00 -m 'returned'",
+            "  revtree rm '/devices/*' --where admin_state=DISABLED --dry-run",
             "  revtree rm /listeners/web --field 'routes[name=old]'"
         })
 public final class RmCommand extends WriteCommand {
@@ -38,12 +39,18 @@ public final class RmCommand extends WriteCommand {
             description = "Remove only this value of the nodes: an element, an entry, or the value of a field.")
     private @Nullable String field;
 
+    @Mixin
+    private WhereOption where = new WhereOption();
+
     @Override
     Request prepare() {
         if (all && field != null) {
             throw usage("give either --all or --field");
         }
-        return tree -> new Write.Edits(paths.stream().map(this::edit).toList(), List.of(), null);
+        if (where.isGiven() && (all || paths.size() > 1)) {
+            throw usage("--where takes one pattern, without --all; repeat --where for each condition");
+        }
+        return tree -> where.write(paths.stream().map(this::edit).toList(), tree.head(), terminal());
     }
 
     private Edit edit(String path) {

@@ -2,10 +2,12 @@ package io.revtree.cli.write;
 
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.NodeSelection;
 import io.revtree.service.Outcome;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.text.Text;
 
 /** A command whose arguments translate to one {@link Write}. */
 abstract class WriteCommand extends CommitCommand {
@@ -20,6 +22,13 @@ abstract class WriteCommand extends CommitCommand {
                 Write write = request.in(tree);
                 announce(tree, write, options);
                 Outcome outcome = tree.head().write(write, options);
+                NodeSelection selection = outcome.selection();
+                if (selection != null) {
+                    note(Text.count(selection.nodes(), "node matches", "nodes match")
+                            + (selection.partial()
+                                    ? "; your rights narrow the pattern to the nodes that you may read"
+                                    : ""));
+                }
                 explain(outcome);
                 return outcome;
             });

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of the public classes that only Revtree's own modules may call. Here they add no public name, which would be for ever. */
@@ -182,4 +183,10 @@ public interface Bridge {
      * @param field the wanted value, which must fit the type that a migration has given it; other values that do not fit are left out
      */
     Message recall(ConfigTransaction transaction, String path, FieldPath field, String revision);
+
+    /**
+     * Makes a transaction conflict with each visible change of others that passes a test, and with any change of the schema. Unlike a
+     * required container, this lets an edit of many nodes land while others write among them.
+     */
+    void forbid(ConfigTransaction transaction, Predicate<ConfigChange> changes);
 }

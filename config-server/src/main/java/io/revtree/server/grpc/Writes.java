@@ -190,7 +190,7 @@ final class Writes {
      */
     private record MessageEdits(TreeState head) {
 
-        Write.Edits read(CommitRequest request) {
+        Write read(CommitRequest request) {
             int count = request.getEditsCount();
             if (count == 0 || count > Write.EDITS_MAX) {
                 throw RequestException.malformed("a commit has 1 to " + Write.EDITS_MAX + " edits, not " + count);
@@ -202,7 +202,10 @@ final class Writes {
             List<Condition> conditions = request.getRequireList().stream()
                     .map(condition -> Condition.Tagged.of(condition.getPath(), condition.getEtag()))
                     .toList();
-            return new Write.Edits(edits, conditions, optional(request.getBase()));
+            return new Write.Edits(edits, conditions, optional(request.getBase()))
+                    .selecting(request.getEditsList().stream()
+                            .flatMap(edit -> edit.getWhereList().stream())
+                            .toList());
         }
 
         private Edit edit(TreeProtos.Edit edit, String name) {
@@ -223,7 +226,9 @@ final class Writes {
                             path,
                             new Patch.Leaves(
                                     name,
-                                    value(edit.getPatch(), path, name),
+                                    edit.getWhereCount() == 0
+                                            ? value(edit.getPatch(), path, name)
+                                            : unpacked(edit.getPatch(), head.typeOf(path), name),
                                     edit.getFields().getPathsList()));
                 case REMOVE -> new Edit.Remove(path);
                 case MOVE_TO -> new Edit.Move(path, required("move_to", edit.getMoveTo()));

@@ -27,7 +27,7 @@ public final class CommitsResource {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", Write.EDITS_MAX));
         body.refuseOthers("message", "base", "require", "edits", "decisions");
         WriteCall write = new WriteCall(call).deciding(body);
-        Write.Edits edits = new JsonEdits(call.tree().codecFor(call.head()), call.head()).read(body);
+        Write edits = new JsonEdits(call.tree().codecFor(call.head()), call.head()).read(body);
         Preconditions.refuse(call, "give base, the commit that was read, and require for places that must not change");
         return write.reply(edits, (outcome, reply) -> reply.with(201));
     }

@@ -13,6 +13,7 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reader of the edits and conditions in the body of {@code POST /v1/commits}. */
@@ -27,7 +28,7 @@ final class JsonEdits {
         this.head = head;
     }
 
-    Write.Edits read(JsonPart body) {
+    Write read(JsonPart body) {
         List<JsonPart> edits = body.required("edits").items();
         if (edits.isEmpty()) {
             throw HttpFault.badRequest("a commit has 1 to " + Write.EDITS_MAX + " edits, not 0");
@@ -35,11 +36,22 @@ final class JsonEdits {
         JsonPart required = body.member("require");
         JsonPart base = body.member("base");
         return new Write.Edits(
-                edits.stream().map(this::edit).toList(),
-                required == null
-                        ? List.of()
-                        : required.items().stream().map(JsonEdits::condition).toList(),
-                base == null ? null : base.text());
+                        edits.stream().map(this::edit).toList(),
+                        required == null
+                                ? List.of()
+                                : required.items().stream()
+                                        .map(JsonEdits::condition)
+                                        .toList(),
+                        base == null ? null : base.text())
+                .selecting(edits.stream().flatMap(JsonEdits::where).toList());
+    }
+
+    private static Stream<String> where(JsonPart edit) {
+        JsonPart where = edit.member("where");
+        if (where != null && where.items().isEmpty()) {
+            throw where.refusal("the list is empty; give a condition, or leave it out");
+        }
+        return texts(where).stream();
     }
 
     private static Condition condition(JsonPart required) {
@@ -71,11 +83,11 @@ final class JsonEdits {
         }
         JsonPart op = edit.member("op");
         switch (op != null && op.isText() ? op.text() : "") {
-            case "add" -> edit.refuseOthers("op", "path", "value", "depth", "needs_key");
-            case "set", "update" -> edit.refuseOthers("op", "path", "value", "fields");
-            case "assign", "replace" -> edit.refuseOthers("op", "path", "value");
-            case "move" -> edit.refuseOthers("op", "path", "to");
-            default -> edit.refuseOthers("op", "path", "value", "depth");
+            case "add" -> edit.refuseOthers("op", "path", "where", "value", "depth", "needs_key");
+            case "set", "update" -> edit.refuseOthers("op", "path", "where", "value", "fields");
+            case "assign", "replace" -> edit.refuseOthers("op", "path", "where", "value");
+            case "move" -> edit.refuseOthers("op", "path", "where", "to");
+            default -> edit.refuseOthers("op", "path", "where", "value", "depth");
         }
         String name = edit.required("op").text();
         String path = edit.required("path").text();
@@ -109,12 +121,12 @@ final class JsonEdits {
         JsonPart op = edit.required("op");
         Patch patch = switch (op.text()) {
             case "put", "add" -> {
-                edit.refuseOthers("op", "path", "field", "value");
+                edit.refuseOthers("op", "path", "where", "field", "value");
                 FieldPath place = op.text().equals("add") ? field.with(new FieldPath.Append()) : field;
                 yield new Patch.Value(place, edit.requiredOrNull("value"));
             }
             case "remove" -> {
-                edit.refuseOthers("op", "path", "field");
+                edit.refuseOthers("op", "path", "where", "field");
                 yield new Patch.Value(field, null);
             }
             default -> throw op.refusal("only put, add and remove take a field");
@@ -129,14 +141,18 @@ final class JsonEdits {
                 requireDepth(edit, false, "patch changes the node's own fields alone; leave depth out");
                 yield new Patch.Merge(edit.required("value"));
             }
-            case "set" -> new Patch.Fields(value(edit.required("value"), path), texts(edit.required("fields")));
-            case "update" ->
-                new Patch.Leaves(edit.place(), value(edit.required("value"), path), texts(edit.member("fields")));
+            case "set" -> new Patch.Fields(fields(edit, path), texts(edit.required("fields")));
+            case "update" -> new Patch.Leaves(edit.place(), fields(edit, path), texts(edit.member("fields")));
             case "assign" -> new Patch.Assigned(texts(edit.required("value")));
             default ->
                 throw op.refusal(
                         "there is no such op; there are patch, put, add, remove and move, and assign, set, update and replace");
         };
+    }
+
+    private Message fields(JsonPart edit, String path) {
+        JsonPart value = edit.required("value");
+        return edit.member("where") == null ? value(value, path) : codec.read(value, head.typeOf(path));
     }
 
     private Message value(JsonPart value, String path) {

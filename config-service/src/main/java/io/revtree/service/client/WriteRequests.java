@@ -38,6 +38,11 @@ record WriteRequests(JsonCodec codec) {
                 .body(body(options, out -> {
                     if (write instanceof Write.Edits edits) {
                         edits(out, edits);
+                    } else if (write instanceof Write.Bulk bulk) {
+                        out.name("edits").beginArray().beginObject();
+                        edit(out.name("path").value(bulk.edit().path()), bulk.edit());
+                        TreeJson.texts(out, "where", bulk.where());
+                        out.endObject().endArray();
                     }
                 }));
     }

@@ -1,7 +1,9 @@
 package io.revtree.service.request;
 
 import io.revtree.FieldPath;
+import io.revtree.NodeNotFoundException;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A request for one commit. */
@@ -26,6 +28,57 @@ public sealed interface Write {
         /** Returns edits of the newest state, without conditions. */
         public static Edits of(Edit... edits) {
             return new Edits(List.of(edits), List.of(), null);
+        }
+
+        /**
+         * Returns the write of a request whose edits can have a selection.
+         *
+         * @param where the conditions of all edits; none if they name their nodes
+         */
+        public Write selecting(List<String> where) {
+            if (where.isEmpty()) {
+                return this;
+            }
+            if (edits.size() != 1 || !conditions.isEmpty() || base != null) {
+                throw RequestException.malformed(
+                        "an edit with where selects in the newest state, and is a commit of its own; leave out other edits, base and require");
+            }
+            return new Bulk(edits.get(0), where, nodes -> {});
+        }
+    }
+
+    /**
+     * One edit of all nodes that match a pattern and conditions in the state on which it lands.
+     *
+     * @param edit an update or a removal, whose path is the pattern
+     * @param where the conditions, as a {@link Search} has them
+     * @param progress receives the number of nodes that were searched so far; a server tells none
+     */
+    record Bulk(Edit edit, List<String> where, LongConsumer progress) implements Write {
+        /** Refuses other kinds of edits. */
+        public Bulk {
+            if (!(edit instanceof Edit.Update || edit instanceof Edit.Remove)) {
+                throw RequestException.malformed(
+                        "where selects nodes to set their fields or to remove them; leave it out for other edits");
+            }
+        }
+
+        /** Returns the refusal of an empty selection. */
+        public static NodeNotFoundException noMatch(String pattern, boolean isPartial) {
+            return new NodeNotFoundException(
+                    pattern,
+                    "no node" + (isPartial ? " that you may read" : "")
+                            + " meets the conditions; try them in a search");
+        }
+
+        /** Returns the edit of one selected node. */
+        public Edit at(String path) {
+            return edit instanceof Edit.Update update ? new Edit.Update(path, update.patch()) : new Edit.Remove(path);
+        }
+
+        @Override
+        public String toString() {
+            return edit + " where …";
         }
     }
 

@@ -87,7 +87,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         } else if (edit instanceof Edit.Add add) {
             add(add, transaction);
         } else if (edit instanceof Edit.Update update) {
-            new Patching(transaction, update, schemaOf, codec, positions).apply();
+            new Patching(transaction, update, schemaOf, codec, positions).apply(() -> transaction.get(update.path()));
         } else if (edit instanceof Edit.Move move) {
             transaction.move(move.path(), move.newPath());
         } else {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ final class Patching {
     private final Function<Descriptor, Schema> schemaOf;
     private final JsonCodec codec;
     private final PositionGuard positions;
+    private @Nullable Message written;
 
     Patching(
             ConfigTransaction transaction,
@@ -56,22 +58,33 @@ final class Patching {
         this.positions = positions;
     }
 
-    void apply() {
+    /**
+     * Applies the patch.
+     *
+     * @param present returns the node. Many edits are faster if that needs no read of the transaction between them
+     */
+    void apply(Supplier<Message> present) {
         Patch patch = edit.patch();
         if (patch instanceof Patch.Merge merge) {
-            transaction.update(path, merged(merge.changes()));
+            written = merged(present.get(), merge.changes());
+            transaction.update(path, written);
         } else if (patch instanceof Patch.Fields fields) {
             update(MaskedValues.of(fields.values(), fields.names()));
             setUnknown(fields.values().getUnknownFields());
         } else if (patch instanceof Patch.Leaves leaves) {
             setLeaves(leaves);
         } else if (patch instanceof Patch.Value value) {
-            NestedValue node = valuesOf(transaction.get(path));
+            NestedValue node = valuesOf(present.get());
             guard(List.of(value.field()), node);
             update(NodeValues.with(node, value.field(), value.value()));
         } else {
-            assign(((Patch.Assigned) patch).assignments());
+            assign(present.get(), ((Patch.Assigned) patch).assignments());
         }
+    }
+
+    /** Returns the size of the values that the patch has passed to the transaction. */
+    int writtenBytes() {
+        return written == null ? 0 : written.getSerializedSize();
     }
 
     /** Refuses too many paths into lists, and positions that others may have shifted. */
@@ -94,8 +107,7 @@ final class Patching {
         return NodeValues.of(schemaOf.apply(node.getDescriptorForType()), node);
     }
 
-    private void assign(List<String> assignments) {
-        Message node = transaction.get(path);
+    private void assign(Message node, List<String> assignments) {
         Descriptor type = node.getDescriptorForType();
         Schema schema = schemaOf.apply(type);
         List<FieldPath> fields = assignments.stream()
@@ -147,6 +159,7 @@ final class Patching {
     }
 
     private void update(MaskedValues fields) {
+        written = fields.message();
         transaction.update(path, fields.message(), fields.mask());
     }
 
@@ -159,8 +172,7 @@ final class Patching {
         }
     }
 
-    private Message merged(JsonPart changes) {
-        Message present = transaction.get(path);
+    private Message merged(Message present, JsonPart changes) {
         for (String name : changes.names()) {
             FieldDescriptor field = codec.field(present.getDescriptorForType(), name);
             if (field != null && hasChildren(field)) { // null or an empty list would leave them as they are

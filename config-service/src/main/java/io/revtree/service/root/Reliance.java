@@ -55,7 +55,11 @@ record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigS
     /** Returns the outcome of a write with the commits that it relies on. */
     Outcome of(Outcome outcome, Write write, Function<Write.Edits, EditRun> editor) {
         if (write instanceof Write.Edits edits) {
-            return ofEdits(outcome, edits, editor);
+            // The commonest write needs no further call of the store.
+            boolean isOneValue = outcome.kind() == Outcome.Kind.COMMITTED
+                    && edits.edits().size() == 1
+                    && setsOneValue(edits.edits().get(0));
+            return isOneValue ? outcome : ofEdits(outcome, edits::edits, editor);
         }
         if (write instanceof Write.Restore restore) {
             return of(outcome, waiting -> value -> upwards(value.path).anyMatch(spelled(restore.path())::equals));
@@ -80,16 +84,11 @@ record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigS
         return outcome; // an undo takes back the newest change, so none of its values is in place
     }
 
-    private Outcome ofEdits(Outcome outcome, Write.Edits request, Function<Write.Edits, EditRun> editor) {
-        // The commonest write needs no further call of the store.
-        if (outcome.kind() == Outcome.Kind.COMMITTED
-                && request.edits().size() == 1
-                && setsOneValue(request.edits().get(0))) {
-            return outcome;
-        }
+    /** Returns the outcome of edits, which are asked for only if a commit waits. */
+    Outcome ofEdits(Outcome outcome, Supplier<List<Edit>> edits, Function<Write.Edits, EditRun> editor) {
         return of(outcome, waiting -> {
             Map<String, List<Edit>> byPath =
-                    request.edits().stream().collect(Collectors.groupingBy(edit -> spelled(edit.path())));
+                    edits.get().stream().collect(Collectors.groupingBy(edit -> spelled(edit.path())));
             IdentityHashMap<Edit, Predicate<Value>> tried = new IdentityHashMap<>();
             return value -> upwards(value.path)
                     .flatMap(path -> byPath.getOrDefault(path, List.of()).stream())

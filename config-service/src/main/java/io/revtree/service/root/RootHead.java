@@ -195,13 +195,19 @@ final class RootHead extends SnapshotState implements TreeHead {
         CommitOptions rights = guard(options);
         if (isProposing(options)) {
             Outcome proposed = propose(options, (head, own) -> head.write(write, own));
-            return reliance(target(rights, options)).of(proposed, write, this::editRun);
+            return relying(target(rights, options), proposed, write);
         }
         NamedPaths named = new NamedPaths(filter, snapshot, this::schemaOf);
         named.check(write);
         ReachProbe reach = new ReachProbe(root, filter);
         ConfigBranch target = target(rights, options).with(reach.options());
-        return results.of(() -> reliance(target).of(reach.addTo(write(target, write, options)), write, this::editRun));
+        return results.of(() -> relying(target, reach.addTo(write(target, write, options)), write));
+    }
+
+    private Outcome relying(ConfigBranch target, Outcome outcome, Write write) {
+        return write instanceof Write.Bulk bulk
+                ? reliance(target).ofEdits(outcome, () -> new BulkRun(bulk, this).editsOfHead(), this::editRun)
+                : reliance(target).of(outcome, write, this::editRun);
     }
 
     private Reliance reliance(ConfigBranch target) {
@@ -232,6 +238,10 @@ final class RootHead extends SnapshotState implements TreeHead {
         Deciding choices = new Deciding(root, target, options.choices(), results);
         if (write instanceof Write.Edits edits) {
             return edit(target, edits.base(), editRun(edits), choices, options);
+        }
+        if (write instanceof Write.Bulk bulk) {
+            BulkRun run = new BulkRun(bulk, this);
+            return edit(target, null, run, choices, options).selecting(run.selection());
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.

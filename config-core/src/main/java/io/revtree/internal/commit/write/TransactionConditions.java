@@ -1,6 +1,7 @@
 package io.revtree.internal.commit.write;
 
 import com.google.protobuf.Message;
+import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
 import io.revtree.MergeConflictException;
@@ -9,6 +10,8 @@ import io.revtree.internal.check.hooks.Worktree;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.diff.NodeChange;
+import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
@@ -16,6 +19,7 @@ import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +49,7 @@ public final class TransactionConditions {
     private final Worktree worktree;
     private final Sealing sealing;
     private final List<Content> expected = new ArrayList<>(0);
+    private @Nullable Predicate<ConfigChange> forbidden;
 
     /** Begins without required content. */
     public TransactionConditions(Repository repository, Worktree worktree, Sealing sealing) {
@@ -56,6 +61,11 @@ public final class TransactionConditions {
     /** Adds required content. */
     public void require(Content content) {
         expected.add(content);
+    }
+
+    /** Makes each change of others that passes a test a conflict, and any change of the schema. */
+    public void forbid(Predicate<ConfigChange> changes) {
+        forbidden = forbidden == null ? changes : forbidden.or(changes);
     }
 
     /** Throws {@link MergeConflictException} unless a hashed tree that was edited on a commit has some content. */
@@ -99,6 +109,16 @@ public final class TransactionConditions {
             if (!now.isOwnSameAt(path, began)) {
                 conflicts.add(conflict(path, newest, began, now, made));
             }
+        }
+        Predicate<ConfigChange> isForbidden = forbidden;
+        if (isForbidden != null && !newest.schema().equals(base.schema())) {
+            conflicts.add(new Conflict("/", "", null, null, null));
+        } else if (isForbidden != null) {
+            TreeDiff.between(began, now, (NodeChange change) -> {
+                if (conflicts.isEmpty() && isForbidden.test(change.toConfigChange())) {
+                    conflicts.add(conflict(change.path(), newest, began, now, began));
+                }
+            });
         }
         return conflicts;
     }

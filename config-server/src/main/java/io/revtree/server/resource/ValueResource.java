@@ -1,5 +1,6 @@
 package io.revtree.server.resource;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
@@ -8,6 +9,7 @@ import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Reply;
+import io.revtree.service.TreeHead;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
 import io.revtree.service.json.TreeJson;
@@ -19,12 +21,13 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The JSON that a text stands for at a place of the tree: {@code POST /v1/parse}, for editors. It commits nothing. */
-final class ParseResource {
+/** The conversions of one value, for editors and files. They commit nothing. */
+final class ValueResource {
 
-    private ParseResource() {}
+    private ValueResource() {}
 
-    static Reply reply(HttpCall call) {
+    /** The JSON that a text stands for at a place of the tree: {@code POST /v1/parse}, for editors. It commits nothing. */
+    static Reply parse(HttpCall call) {
         TreeState head = call.head();
         TreeState state = call.parameters().text("at") == null ? head : call.state();
         TypedPath place = state.place(call.parameters().required("path"));
@@ -70,5 +73,15 @@ final class ParseResource {
         return new Parsed(
                 NodeValues.own(NodeValues.of(state.schema(), target.replacedBy(read)), target.pathByPositions()),
                 source.ofValue(place.path(), target, read));
+    }
+
+    /** Answers with the sealed text of a value, for a file. */
+    static Reply seal(HttpCall call) {
+        TreeHead head = call.head();
+        String path = call.parameters().required("path");
+        FieldPath field = NodeValues.path(call.parameters().required("field"));
+        call.parameters().refuseOthers();
+        String sealed = head.seal(path, field, ByteString.copyFrom(call.bytes("application/octet-stream")));
+        return Reply.object(out -> out.name("sealed").value(sealed));
     }
 }
