@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.cli.infer.InferCommand;
 import io.revtree.cli.admin.BackupCommand;
 import io.revtree.cli.admin.CompressCommand;
 import io.revtree.cli.admin.CopyCommand;
@@ -76,6 +77,7 @@ final class Commands {
     static final List<Group> GROUPS = List.of(
             new Group("Start")
                     .with("demo", DemoCommand.class)
+                    .with("infer", InferCommand.class)
                     .with("init", InitCommand.class)
                     .with("schema", SchemaCommand.class)
                     .with("migrate", MigrateCommand.class),

@@ -30,7 +30,7 @@ final class YamlDocument {
     private final YamlAnchors anchors;
     private final Deque<Collection> open = new ArrayDeque<>();
 
-    /** The names that have quotes, of those that would be ambiguous without: {@code "010"}. */
+    /** The names that have quotes, of those that would be ambiguous or a natural number without: {@code "010"}. */
     private final IdentityHashMap<JsonObject, Set<String>> quotedNames = new IdentityHashMap<>();
 
     /** The members of the outermost mapping that have an anchor in their value. */
@@ -218,7 +218,8 @@ final class YamlDocument {
                 throw YamlEvents.refused(
                         event, "\"" + name + "\" stands twice in one mapping", "this name stands twice in one mapping");
             }
-            if (isText(json) && new YamlScalar(name).isAmbiguous()) {
+            YamlScalar unquoted = new YamlScalar(name);
+            if (isText(json) && (unquoted.isNatural() || unquoted.isAmbiguous())) {
                 noteQuoted(members, name);
             }
         }

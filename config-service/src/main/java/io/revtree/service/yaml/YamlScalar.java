@@ -68,7 +68,7 @@ final class YamlScalar extends UntypedScalar {
     }
 
     /** Returns whether the scalar is digits without a leading zero. Most numbers are, and need no pattern. */
-    private boolean isNatural() {
+    boolean isNatural() {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < (i == 0 ? '1' : '0') || text.charAt(i) > '9') {
                 return false;

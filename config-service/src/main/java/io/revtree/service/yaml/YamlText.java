@@ -59,6 +59,11 @@ public final class YamlText implements JsonSource {
         return simple() == null && document().definesAnchor(object, name);
     }
 
+    /** Returns whether the text has nothing but comments and empty documents, which {@link #parse} refuses. */
+    public boolean isEmpty() {
+        return simple() == null && findDocument() == null;
+    }
+
     private YamlEvents events() {
         return new YamlEvents(YamlEscapes.resolve(text));
     }
@@ -73,13 +78,23 @@ public final class YamlText implements JsonSource {
 
     /** Returns the text as the full parser reads it. */
     YamlDocument document() {
+        YamlDocument only = findDocument();
+        if (only == null) {
+            throw new InvalidJsonException(
+                    new TextPosition(1, 1),
+                    (text.contains("#") ? "there is nothing but comments in it" : "it is empty") + "; " + ifEmpty);
+        }
+        return only;
+    }
+
+    private @Nullable YamlDocument findDocument() {
         if (document == null) {
             document = onlyDocument();
         }
         return document;
     }
 
-    private YamlDocument onlyDocument() {
+    private @Nullable YamlDocument onlyDocument() {
         YamlEvents events = events();
         YamlDocument only = null;
         for (Event event = events.next(); event.getEventId() != Event.ID.StreamEnd; event = events.next()) {
@@ -93,11 +108,6 @@ public final class YamlText implements JsonSource {
                 }
                 only = next;
             }
-        }
-        if (only == null) {
-            throw new InvalidJsonException(
-                    new TextPosition(1, 1),
-                    (text.contains("#") ? "there is nothing but comments in it" : "it is empty") + "; " + ifEmpty);
         }
         return only;
     }

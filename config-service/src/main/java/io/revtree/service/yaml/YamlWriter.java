@@ -131,9 +131,17 @@ public final class YamlWriter implements JsonSink {
 
     @Override
     public void name(String name) {
+        writeName(isPlain(name) ? name : quoted(name));
+    }
+
+    @Override
+    public void integerName(String digits) {
+        writeName(digits);
+    }
+
+    private void writeName(String written) {
         Level level = levels.element();
         beginLine(level);
-        String written = isPlain(name) ? name : quoted(name);
         if (written.length() > NAME_MAX) {
             text.append("? ").append(written).append('\n').append(" ".repeat(level.indent));
         } else {

@@ -30,6 +30,15 @@ public interface JsonSink {
     void name(String name);
 
     /**
+     * Writes a name that is an integer, without quotes if the syntax allows that.
+     *
+     * @param digits the name
+     */
+    default void integerName(String digits) {
+        name(digits);
+    }
+
+    /**
      * Writes a value that is neither an object nor an array.
      *
      * @param value a text, a number, a bool or null

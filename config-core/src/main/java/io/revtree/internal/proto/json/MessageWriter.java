@@ -22,6 +22,9 @@ final class MessageWriter {
     /** The member with the encoded fields that have no name in the schema: unknown fields and extensions. */
     static final String UNKNOWN = "@unknown";
 
+    /** The number of the file option {@code revtree.plain_export}. */
+    private static final int PLAIN_EXPORT = 7761784;
+
     private final JsonTypes types;
     private final JsonSink out;
     private final boolean whole;
@@ -32,7 +35,7 @@ final class MessageWriter {
     /**
      * Creates a writer for one message.
      *
-     * @param whole whether to write null for a required field that is unset, outside of an Any
+     * @param whole whether to write null for a required field that is unset, and to obey {@code revtree.plain_export}, outside of an Any
      */
     MessageWriter(JsonTypes types, JsonSink out, boolean whole) {
         this.types = types;
@@ -97,14 +100,14 @@ final class MessageWriter {
             } else if (field.isMapField()) {
                 unnamed = unnamed.concat(writeMap(field, (List<?>) entry.getValue()));
             } else {
-                out.name(field.getName());
+                out.name(name(field));
                 writeField(field, entry.getValue());
             }
         }
         if (whole) {
             for (FieldDescriptor field : types.required(message.getDescriptorForType())) {
                 if (!message.hasField(field)) {
-                    out.name(field.getName());
+                    out.name(name(field));
                     out.value(JsonNull.INSTANCE);
                 }
             }
@@ -113,6 +116,16 @@ final class MessageWriter {
             out.name(UNKNOWN);
             out.value(Scalars.json(unnamed));
         }
+    }
+
+    private boolean isPlain(FieldDescriptor field) {
+        return whole && field.getFile().getOptions().getUnknownFields().getField(PLAIN_EXPORT).getVarintList().contains(1L);
+    }
+
+    /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
+    private String name(FieldDescriptor field) {
+        return field.toProto().hasJsonName() && isPlain(field) && field.equals(types.field(field.getContainingType(), field.getJsonName()))
+                ? field.getJsonName() : field.getName();
     }
 
     private void writeField(FieldDescriptor field, Object value) {
@@ -130,6 +143,8 @@ final class MessageWriter {
     private void writeValue(FieldDescriptor field, Object value) {
         if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
+        } else if (value instanceof Long && isPlain(field)) {
+            out.value(new JsonPrimitive(Scalars.json(field, value).getAsBigInteger()));
         } else {
             out.value(Scalars.json(field, value));
         }
@@ -140,7 +155,7 @@ final class MessageWriter {
         List<ByteString> unknown = new ArrayList<>(0);
         Map<String, Object> known = entries(map, entries, unknown::add);
         if (!known.isEmpty()) {
-            out.name(map.getName());
+            out.name(name(map));
             writeEntries(map, known);
         }
         return ByteString.copyFrom(unknown);
@@ -164,9 +179,11 @@ final class MessageWriter {
 
     private void writeEntries(FieldDescriptor map, Map<String, Object> entries) {
         FieldDescriptor value = map.getMessageType().findFieldByName("value");
+        boolean hasIntegerNames = isPlain(map) && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
+        Consumer<String> names = hasIntegerNames ? out::integerName : out::name;
         out.beginObject();
         entries.forEach((name, held) -> {
-            out.name(name);
+            names.accept(name);
             writeValue(value, held);
         });
         out.endObject();

@@ -1,0 +1,186 @@
+package io.revtree.cli.infer;
+
+import java.util.stream.Collectors;
+import java.util.EnumSet;
+import java.util.HashSet;
+import io.revtree.service.text.InputException;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.revtree.internal.proto.json.JsonSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The summary of all values at one place of the documents. It keeps names and traits, but no values. Not thread-safe. */
+final class DataShape {
+    /** The most fields of a message. An object with more names is a map, and its names are not kept. */
+    private static final int NAMES_MAX = 2_000;
+
+    /** Protobuf reads 100 messages within one another, and a level of free JSON takes three. */
+    static final int DEPTH_MAX = 32;
+
+    private static final Pattern INTEGER_NAME = Pattern.compile("0|[1-9]\\d{0,8}");
+    private static final Set<ValueTrait> KINDS = EnumSet.range(ValueTrait.OBJECT, ValueTrait.AMBIGUOUS);
+
+    final Set<ValueTrait> traits = EnumSet.noneOf(ValueTrait.class);
+
+    /** The members of the objects, in the order of their first occurrence; none for a map. */
+    final Map<String, DataShape> members = new LinkedHashMap<>();
+
+    /** The elements of the lists; null if no list has one. */
+    @Nullable DataShape elements;
+
+    /** The values of the objects, if these are maps. */
+    @Nullable DataShape entries;
+
+    /** The members that tell the elements of each list apart; null if no list has an element. */
+    @Nullable Set<String> uniqueMembers;
+
+    /** The number of values. */
+    long count;
+
+    /** Adds a whole document. */
+    void add(JsonElement value, JsonSource source) {
+        add(value, source, 0);
+    }
+
+    private void add(JsonElement value, JsonSource source, int depth) {
+        if (depth > DEPTH_MAX) {
+            throw new InputException("it nests deeper than " + DEPTH_MAX + " levels; flatten it, or write its schema by hand");
+        }
+        count++;
+        if (value instanceof JsonObject object) {
+            addObject(object, source, depth);
+        } else if (value instanceof JsonArray list) {
+            traits.add(ValueTrait.LIST);
+            list.forEach(element -> elements().add(element, source, depth + 1));
+            if (list.isEmpty()) {
+                traits.add(ValueTrait.EMPTY);
+            } else {
+                keepUnique(list.get(0) instanceof JsonObject first ? first.keySet() : Set.of()).removeIf(name -> !isUnique(name, list));
+            }
+        } else {
+            ValueTrait.collect(value, traits);
+        }
+    }
+
+    private void addObject(JsonObject object, JsonSource source, int depth) {
+        traits.add(ValueTrait.OBJECT);
+        if (object.isEmpty()) {
+            traits.add(ValueTrait.EMPTY);
+        }
+        object.asMap().forEach((name, value) -> {
+            if (!has(ValueTrait.TEXT_NAMES)
+                    && !(INTEGER_NAME.matcher(name).matches() && source.key(object, name).getAsJsonPrimitive().isNumber())) {
+                traits.add(ValueTrait.TEXT_NAMES);
+            }
+            // YAML reads {password:x} as a name without a value, which must not be printed.
+            if (!InferredNames.canBeJsonName(name) || (value.isJsonNull() && name.contains(":"))) {
+                becomeMap();
+            }
+            member(name).add(value, source, depth + 1);
+        });
+        if (LikelySecrets.isSecretVariable(object)) {
+            member("value").traits.add(ValueTrait.SECRET);
+        }
+    }
+
+    private static boolean isUnique(String name, JsonArray list) {
+        Set<String> seen = new HashSet<>();
+        return list.asList().stream().allMatch(element -> element instanceof JsonObject object
+                && object.get(name) instanceof JsonPrimitive value && seen.add(value.getAsString()));
+    }
+
+    private Set<String> keepUnique(Set<String> names) {
+        if (uniqueMembers == null) {
+            uniqueMembers = new HashSet<>(names);
+        }
+        uniqueMembers.retainAll(names);
+        return uniqueMembers;
+    }
+
+    private DataShape elements() {
+        if (elements == null) {
+            elements = new DataShape();
+        }
+        return elements;
+    }
+
+    /** Returns the shape that takes the values of a name. */
+    DataShape member(String name) {
+        if (entries == null && (members.size() < NAMES_MAX || members.containsKey(name))) {
+            return members.computeIfAbsent(name, unused -> new DataShape());
+        }
+        DataShape all = becomeMap();
+        if (LikelySecrets.isSecretName(name)) {
+            all.traits.add(ValueTrait.SECRET);
+        }
+        return all;
+    }
+
+    /** Merges all members into one shape, and returns it. */
+    DataShape becomeMap() {
+        if (entries == null) {
+            entries = new DataShape();
+            members.forEach((name, shape) -> member(name).merge(shape));
+            members.clear();
+        }
+        return entries;
+    }
+
+    private void merge(DataShape other) {
+        count += other.count;
+        traits.addAll(other.traits);
+        other.members.forEach((name, shape) -> member(name).merge(shape));
+        if (other.entries != null) {
+            becomeMap().merge(other.entries);
+        }
+        if (other.elements != null) {
+            elements().merge(other.elements);
+        }
+        if (other.uniqueMembers != null) {
+            keepUnique(other.uniqueMembers);
+        }
+    }
+
+    /** Refuses a shape that has become a map, since a node is a message. */
+    void requireFields() {
+        if (entries != null) {
+            throw new InputException("the names at its top cannot be fields: there are more than " + NAMES_MAX
+                    + ", or one is empty or has unusual characters; put the content below a name");
+        }
+    }
+
+    boolean has(ValueTrait trait) {
+        return traits.contains(trait);
+    }
+
+    /** Returns whether a value here or further inside has a trait. */
+    boolean hasWithin(ValueTrait trait) {
+        return has(trait) || Stream.concat(members.values().stream(), items()).anyMatch(inner -> inner.hasWithin(trait));
+    }
+
+    /** Returns the shapes of list elements and map values. */
+    Stream<DataShape> items() {
+        return Stream.concat(Stream.ofNullable(elements), Stream.ofNullable(entries));
+    }
+
+    /** Returns the traits that need different types. */
+    Set<ValueTrait> kinds() {
+        return traits.stream().filter(KINDS::contains).collect(Collectors.toSet());
+    }
+
+    /** Returns whether there are values besides null, and all are of one kind. */
+    boolean isOnly(ValueTrait kind) {
+        return kinds().equals(Set.of(kind));
+    }
+
+    boolean isScalar() {
+        return !has(ValueTrait.OBJECT) && !has(ValueTrait.LIST);
+    }
+}

@@ -1,0 +1,77 @@
+package io.revtree.cli.infer;
+
+import java.math.BigInteger;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
+import java.util.regex.Pattern;
+import java.util.Set;
+import io.revtree.internal.proto.json.UntypedScalar;
+
+/** A property of a value that matters for the type of its field. A value can have several. */
+enum ValueTrait {
+    OBJECT,
+    LIST,
+    TEXT,
+    BOOL,
+    NUMBER,
+    /** A scalar that only a string field accepts, such as {@code yes}, {@code 010} or a number of thirty digits. */
+    AMBIGUOUS,
+    NULL,
+    /** A null that a string field would take for a text, such as {@code ~}. */
+    TILDE,
+    EMPTY,
+    FRACTION,
+    BEYOND_INT32,
+    /** An integer of which a double may lose digits. */
+    BEYOND_DOUBLE,
+    /** A number that may be meant as a text, such as the version {@code 1.10}. */
+    RESPELLED,
+    /** An object with a name that is not an integer without quotes. */
+    TEXT_NAMES,
+    /** A value that is a likely secret, whatever its name. */
+    SECRET;
+
+    private static final int DOUBLE_BITS = 53;
+    private static final int NUMBER_LENGTH_MAX = 100;
+    private static final Pattern INTEGER = Pattern.compile("[-+]?\\d++");
+    private static final Pattern ODD_FRACTION = Pattern.compile("\\.\\d+0$|^\\d+[eE]\\d|\\d{18}");
+
+    /** Adds the traits of a scalar or of null to a set. */
+    static void collect(JsonElement written, Set<ValueTrait> traits) {
+        JsonElement value;
+        try {
+            value = written instanceof JsonPrimitive primitive && primitive.isNumber()
+                    && primitive.getAsNumber() instanceof UntypedScalar scalar ? scalar.typed() : written;
+        } catch (IllegalArgumentException e) {
+            traits.add(AMBIGUOUS);
+            return;
+        }
+        if (!(value instanceof JsonPrimitive typed)) {
+            traits.addAll(written.isJsonNull() ? Set.of(NULL) : Set.of(NULL, TILDE));
+        } else if (typed.isBoolean()) {
+            traits.add(BOOL);
+        } else if (typed.isNumber()) {
+            traits.addAll(ofNumber(typed.getAsString()));
+        } else {
+            traits.addAll(LikelySecrets.isSecretText(typed.getAsString()) ? Set.of(TEXT, SECRET) : Set.of(TEXT));
+        }
+    }
+
+    private static Set<ValueTrait> ofNumber(String text) {
+        if (text.length() > NUMBER_LENGTH_MAX) {
+            return Set.of(AMBIGUOUS);
+        }
+        if (INTEGER.matcher(text).matches()) {
+            int bits = new BigInteger(text).bitLength();
+            if (bits <= DOUBLE_BITS) {
+                return bits < Integer.SIZE ? Set.of(NUMBER) : Set.of(NUMBER, BEYOND_INT32);
+            }
+            return bits < Long.SIZE ? Set.of(NUMBER, BEYOND_INT32, BEYOND_DOUBLE) : Set.of(AMBIGUOUS);
+        }
+        double number = Double.parseDouble(text);
+        if (!Double.isFinite(number) || (number == 0 && text.matches("[-+0.]*[1-9].*"))) {
+            return Set.of(AMBIGUOUS);
+        }
+        return ODD_FRACTION.matcher(text).find() ? Set.of(NUMBER, FRACTION, RESPELLED) : Set.of(NUMBER, FRACTION);
+    }
+}

@@ -1,0 +1,134 @@
+package io.revtree.cli.write;
+
+import java.util.ArrayList;
+import io.revtree.service.text.ChildKeys;
+import java.util.stream.Collectors;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.ConfigPath;
+import io.revtree.service.folder.DocumentFiles;
+import io.revtree.service.request.Edit;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.HashMap;
+import io.revtree.service.text.InputException;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.InvalidPathException;
+import io.revtree.internal.proto.json.JsonSource;
+import java.util.List;
+import java.util.Map;
+import com.google.protobuf.Message;
+import org.jspecify.annotations.Nullable;
+import io.revtree.service.Outcome;
+import io.revtree.service.value.ParsedValue;
+import java.nio.file.Path;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.Schema;
+import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.service.text.Text;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.service.TypedPath;
+import io.revtree.Violation;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
+import io.revtree.service.folder.DocumentFiles.ChildFile;
+
+/** A directory whose YAML and JSON files each replace or add one child of a container. The name of a file is the child's key. */
+final class DirectoryInput {
+    private final Path directory;
+    private final Terminal terminal;
+
+    /** The source of each child. */
+    private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
+
+    DirectoryInput(Path directory, Terminal terminal) {
+        this.directory = directory;
+        this.terminal = terminal;
+    }
+
+    public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
+        List<Path> files = files();
+        TypedPath place = tree.head().place(path);
+        Schema schema = tree.head().schema();
+        PathDeclaration declared = PathDeclaration.of(schema, place.path());
+        if (!place.isContainer() || declared.keyFields().isEmpty()) {
+            throw notKeyed(place, declared);
+        }
+        List<Edit> edits = new ArrayList<>();
+        DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
+        reader.readChildren(files, file -> {
+            String key = complete(file, declared);
+            JsonSource text = new ParsedValue(file.text(), file.members(), "$");
+            Message node = tree.service().codec().readWhole(text, place.type());
+            if (!declared.keyOf(node, 0, path).equals(key)) {
+                throw new InvalidJsonException(text.positionOf("$." + declared.keyFields().get(0)),
+                        "the key (" + String.join(", ", declared.keyFields()) + ") differs from the name of the file; leave it out, or rename the file");
+            }
+            ConfigPath child = place.path().with(key);
+            new ChildKeys(tree.json(), declared, child, text).checkNode(node);
+            SourceMap map = new SourceMap.Source(file.file().toString(), file.text(), schema).ofNode(child, node);
+            if (maps.putIfAbsent(child, map) != null) {
+                throw new InputException("another file is " + child + " too; rename or remove one of them");
+            }
+            edits.add(new Edit.Put(child.toString(), node, true));
+        });
+        reader.refuseErrors(directory.toString(), "nothing was committed");
+        return tree.head().write(new Write.Edits(edits, List.of(), base), options);
+    }
+
+    public @Nullable SourceLocation locate(Violation violation) {
+        try {
+            for (ConfigPath path = ConfigPath.parse(violation.path()); !path.isRoot(); path = path.above()) {
+                SourceMap map = maps.get(path);
+                if (map != null) {
+                    return map.locate(violation);
+                }
+            }
+            return null;
+        } catch (InvalidPathException e) {
+            return null; // a program's check can name anything
+        }
+    }
+
+    private List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        List<Path> others = new ArrayList<>();
+        DocumentFiles.entries(directory).forEach(entry -> (DocumentFiles.isDocument(entry) ? files : others).add(entry));
+        if (files.isEmpty()) {
+            throw new CommandFault(directory + " has no .yaml, .yml or .json file; import each subdirectory and table by itself");
+        }
+        if (!others.isEmpty()) {
+            terminal.errorLine("revtree: skipped " + Text.plain(others.get(0).toString())
+                    + (others.size() > 1 ? " and " + (others.size() - 1) + " more" : "")
+                    + "; only the YAML and JSON files directly in the directory are imported");
+        }
+        return files;
+    }
+
+    private static CommandFault notKeyed(TypedPath place, PathDeclaration declared) {
+        String example = declared.children().stream()
+                .filter(child -> !place.isContainer() && !child.keyFields().isEmpty())
+                .map(child -> ", such as " + place.path().field(child.name()))
+                .findFirst()
+                .orElse("");
+        return new CommandFault(place.path() + " is not a container with keys; give one behind the directory" + example);
+    }
+
+    /** Adds the key fields that only the name of a file has, and returns the key as a path has it. */
+    private static String complete(ChildFile file, PathDeclaration declared) {
+        List<String> fields = declared.keyFields();
+        List<String> parts = file.key(fields.size());
+        String key = declared.canonicalKey(parts.stream().map(ConfigPath::encode).collect(Collectors.joining(",")));
+        if (key == null) {
+            throw new InputException("its name is not a key, which is " + declared.expectedKey() + "; rename the file");
+        }
+        for (int i = 0; i < fields.size(); i++) {
+            FieldDescriptor field = declared.type().findFieldByName(fields.get(i));
+            if (!file.members().has(field.getName()) && !file.members().has(field.getJsonName())) {
+                file.members().addProperty(field.getName(), parts.get(i));
+            }
+        }
+        return key;
+    }
+}

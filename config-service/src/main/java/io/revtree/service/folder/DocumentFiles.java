@@ -1,0 +1,116 @@
+package io.revtree.service.folder;
+
+import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
+import java.util.function.Consumer;
+import java.nio.file.Files;
+import io.revtree.service.text.Format;
+import java.util.HashMap;
+import java.io.IOException;
+import io.revtree.service.text.InputException;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import com.google.gson.JsonObject;
+import io.revtree.internal.proto.json.JsonSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import io.revtree.service.text.Text;
+import io.revtree.service.text.TextInput;
+import io.revtree.service.yaml.YamlText;
+
+/**
+ * The reader of directories that have no manifest, and one YAML or JSON file for each child of a container. It collects the errors of
+ * all files. They quote no value, since the files can have secrets that no schema marks yet. Not thread-safe.
+ */
+public final class DocumentFiles {
+    private final FolderFaults faults = new FolderFaults();
+    private final FolderListener listener;
+    private final Runnable progress;
+
+    /**
+     * The file of a child.
+     *
+     * @param file the file
+     * @param segment its name as a segment of a path, in which commas separate the parts of a key
+     * @param text its text
+     * @param members the parsed text; without members for an empty file
+     */
+    public record ChildFile(Path file, String segment, JsonSource text, JsonObject members) {
+        /** Returns the name as a key of at most so many parts, without escapes. */
+        public List<String> key(int parts) {
+            return Stream.of(segment.split(",", parts)).map(part -> ConfigPath.decode(part, part)).toList();
+        }
+    }
+
+    /** Creates a reader that tells a listener of its progress and its errors. */
+    public DocumentFiles(FolderListener listener) {
+        this.listener = listener;
+        this.progress = listener.counter("read");
+    }
+
+    /** Returns the files and subdirectories of a directory by name, without hidden ones. */
+    public static List<Path> entries(Path directory) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(entry -> !entry.getFileName().toString().startsWith(".")).sorted().toList();
+        } catch (IOException e) {
+            throw new InputException(directory + " cannot be read: " + Text.reason(e), e);
+        }
+    }
+
+    /** Returns whether a path is a file with the ending of YAML or JSON. */
+    public static boolean isDocument(Path entry) {
+        return FileNames.withoutEnding(entry.toString()) != null && Files.isRegularFile(entry);
+    }
+
+    /** Passes the {@linkplain #isDocument documents} of one directory to a reader, one at a time. */
+    public void readChildren(List<Path> files, Consumer<ChildFile> reader) {
+        Map<String, Path> bySegment = new HashMap<>();
+        for (Path file : files) {
+            read(file, text -> {
+                String segment = segmentOf(file);
+                Path other = bySegment.putIfAbsent(segment, file);
+                if (other != null) {
+                    throw new InputException("it has the same key as " + other.getFileName() + "; rename or remove one of them");
+                }
+                JsonSource filled = text instanceof YamlText yaml && yaml.isEmpty() ? JsonSource.ofJson("{}") : text;
+                if (!(filled.parse() instanceof JsonObject members)) {
+                    throw new InvalidJsonException(text.positionOf("$"),
+                            "a file in a directory is one node, and needs names at its top; put the content below a name such as items,"
+                                    + " or give a list of nodes as a file by itself");
+                }
+                reader.accept(new ChildFile(file, segment, filled, members));
+            });
+        }
+    }
+
+    private static String segmentOf(Path file) {
+        String name = Objects.requireNonNull(FileNames.withoutEnding(file.getFileName().toString()));
+        if (name.indexOf('\uFFFD') >= 0) {
+            throw new InputException("its name cannot be decoded; set LC_ALL=C.UTF-8, or rename the file");
+        }
+        return Objects.requireNonNullElse(FileNames.segmentOf(name), ConfigPath.encode(name));
+    }
+
+    /** Passes the text of a file to a reader, and keeps the error of either. */
+    public void read(Path file, Consumer<JsonSource> reader) {
+        String name = file.toString();
+        try {
+            String text = TextInput.read(file);
+            reader.accept((text.isBlank() ? Format.YAML : Format.ofFile(name)).source(text));
+        } catch (InvalidJsonException e) {
+            faults.add(name, e.unquoted());
+        } catch (InputException | ConfigException e) {
+            faults.add(name, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            faults.add(name, "it cannot be read: " + Text.reason(e));
+        }
+        progress.run();
+    }
+
+    /** Reports the errors of all files, if there are any, and throws an {@link InputException} that ends with the consequence. */
+    public void refuseErrors(String subject, String consequence) {
+        faults.refuse(subject, listener, "; " + consequence);
+    }
+}
