@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 /** The summary of all values at one place of the documents. It keeps names and traits, but no values. Not thread-safe. */
 final class DataShape {
     /** The most fields of a message. An object with more names is a map, and its names are not kept. */
-    private static final int NAMES_MAX = 2_000;
+    static final int NAMES_MAX = 2_000;
 
     /** Protobuf reads 100 messages within one another, and a level of free JSON takes three. */
-    static final int DEPTH_MAX = 32;
+    private static final int DEPTH_MAX = 32;
 
     private static final Pattern INTEGER_NAME = Pattern.compile("0|[1-9]\\d{0,8}");
     private static final Set<ValueTrait> KINDS = EnumSet.range(ValueTrait.OBJECT, ValueTrait.AMBIGUOUS);

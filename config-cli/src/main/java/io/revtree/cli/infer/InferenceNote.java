@@ -3,6 +3,7 @@ package io.revtree.cli.infer;
 /** A finding about some places that the owner of an inferred schema should know before the import. */
 enum InferenceNote {
     SKIPPED("skipped, as neither YAML, JSON nor CSV"),
+    TABLE("guesses about tables"),
     ADDED_KEY("keys that are added from the names of the files"),
     NO_KEY("containers without a key, whose children are addressed by position"),
     MIXED("mixed types and nested collections, which stay free JSON"),

@@ -73,7 +73,7 @@ final class InferredProto {
                 .map(path -> InferredNames.words(path.get(Math.max(0, path.size() - 1 - up)))).toList();
         Map<String, Long> uses = words.stream().flatMap(name -> name.stream().distinct()).collect(Collectors.groupingBy(word -> word, Collectors.counting()));
         return words.stream()
-                .map(name -> name.stream().filter(word -> 4 * uses.getOrDefault(word, 0L) >= 3L * words.size()).collect(Collectors.joining("_")))
+                .map(name -> name.stream().filter(word -> 3 * uses.getOrDefault(word, 0L) >= 2L * words.size()).collect(Collectors.joining("_")))
                 .max(Comparator.comparingInt(String::length)).orElseThrow();
     }
 

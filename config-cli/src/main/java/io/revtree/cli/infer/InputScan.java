@@ -1,5 +1,8 @@
 package io.revtree.cli.infer;
 
+import io.revtree.service.table.CsvTable;
+import java.io.InputStream;
+import io.revtree.service.text.TextInput;
 import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -37,7 +40,7 @@ final class InputScan {
         this.notes = notes;
     }
 
-    /** Reads the arguments of the command, and reports the errors of all files together. */
+    /** Reads the arguments of the command, and reports the errors of all documents together. */
     List<InferredChild> read(List<Path> arguments) {
         for (Path argument : arguments) {
             if (!scan(argument)) {
@@ -65,6 +68,8 @@ final class InputScan {
             directory(path);
         } else if (DocumentFiles.isDocument(path)) {
             reader.read(path, text -> document(path, text));
+        } else if (CsvTable.isTable(path.toString()) && Files.isRegularFile(path)) {
+            table(path);
         } else {
             return false;
         }
@@ -127,6 +132,17 @@ final class InputScan {
         }
         shape.requireFields();
         children.add(new InferredChild(file, fieldFor(file), shape, value.isJsonArray(), List.of()));
+    }
+
+    private void table(Path file) {
+        String name = file.toString();
+        CsvTable table = CsvTable.read(TextInput.bytes(name, InputStream.nullInputStream()), name, null, heading -> false);
+        table.notes().forEach(note -> notes.accept(InferenceNote.TABLE, note));
+        try {
+            children.add(new TableShape(table).child(file, fieldFor(file)));
+        } catch (InputException e) {
+            throw new CommandFault(name + ": " + e.getMessage(), e);
+        }
     }
 
     /** Returns a new name for a field of the root. If the name of the path is taken, that of its directory goes in front. */

@@ -18,8 +18,11 @@ final class LikelyMaps {
 
     static boolean isMap(DataShape shape, DataPlace place) {
         Collection<DataShape> values = shape.members.values();
-        if (values.isEmpty() || !shape.has(ValueTrait.TEXT_NAMES)) {
-            return !values.isEmpty();
+        if (values.isEmpty() || shape.has(ValueTrait.COLUMNS)) {
+            return false;
+        }
+        if (!shape.has(ValueTrait.TEXT_NAMES)) {
+            return true;
         }
         boolean areRecords = values.stream().allMatch(value -> value.isOnly(ValueTrait.OBJECT) && !value.has(ValueTrait.NULL));
         if (areRecords ? !areAlike(values) : !haveOneType(values)) {

@@ -28,6 +28,8 @@ enum ValueTrait {
     RESPELLED,
     /** An object with a name that is not an integer without quotes. */
     TEXT_NAMES,
+    /** An object whose members are columns of a table, and so never a map. */
+    COLUMNS,
     /** A value that is a likely secret, whatever its name. */
     SECRET;
 

@@ -35,7 +35,7 @@ import io.revtree.service.request.WriteOptions;
 import io.revtree.service.folder.DocumentFiles.ChildFile;
 
 /** A directory whose YAML and JSON files each replace or add one child of a container. The name of a file is the child's key. */
-final class DirectoryInput {
+final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Terminal terminal;
 
@@ -47,6 +47,7 @@ final class DirectoryInput {
         this.terminal = terminal;
     }
 
+    @Override
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
         List<Path> files = files();
         TypedPath place = tree.head().place(path);
@@ -77,6 +78,7 @@ final class DirectoryInput {
         return tree.head().write(new Write.Edits(edits, List.of(), base), options);
     }
 
+    @Override
     public @Nullable SourceLocation locate(Violation violation) {
         try {
             for (ConfigPath path = ConfigPath.parse(violation.path()); !path.isRoot(); path = path.above()) {

@@ -1,5 +1,7 @@
 package io.revtree.cli.write;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
@@ -25,6 +27,7 @@ import picocli.CommandLine.TypeConversionException;
             "The command prints the id of the commit.",
             "Fields and children that are not in the file are removed. Equal ones stay unchanged. The limit is 64 MiB;"
                     + " import a larger tree in parts.",
+            "Each YAML or JSON file of a directory replaces or adds the child with its name as the key. Other children stay.",
             "A table changes only its rows and columns, and adds missing nodes; an empty cell changes nothing."
         },
         footer = {
@@ -32,11 +35,12 @@ import picocli.CommandLine.TypeConversionException;
             "Examples:",
             "  revtree import network.yaml -m 'first inventory'",
             "  revtree import olt.json /devices/olt-01",
+            "  revtree import devices/ /devices",
             "  revtree import devices.csv /devices"
         })
 public final class ImportCommand extends CommitCommand {
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The JSON, YAML or CSV file, or - for stdin.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The JSON, YAML or CSV file, a directory, or - for stdin.")
     private String file = "";
 
     @Parameters(
@@ -79,6 +83,12 @@ public final class ImportCommand extends CommitCommand {
     }
 
     private ImportInput read() {
+        if (!file.isEmpty() && !file.equals("-") && Files.isDirectory(Path.of(file))) {
+            if (format != null || encoding != null) {
+                throw usage("the files of a directory are read by their endings; leave out --format and --encoding");
+            }
+            return new DirectoryInput(Path.of(file), terminal());
+        }
         String name = file.equals("-") ? "stdin" : file;
         if (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv")) {
             return new TableInput(TextInput.bytes(file, terminal().in()), name, charset(), terminal());

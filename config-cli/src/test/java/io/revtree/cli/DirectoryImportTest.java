@@ -1,0 +1,83 @@
+package io.revtree.cli;
+
+import org.junit.jupiter.api.BeforeEach;
+import java.io.IOException;
+import java.nio.file.Path;
+import io.revtree.server.Role;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.revtree.cli.CommandLineRun.Result;
+
+/** Tests the import of a directory into a tree with a hand-written schema. */
+class DirectoryImportTest {
+    @TempDir
+    private Path folder;
+
+    private CommandLineRun revtree;
+    private String directory;
+
+    @BeforeEach
+    void createTree() {
+        revtree = new CommandLineRun(folder).initSmall();
+        directory = folder.resolve("in").toString();
+    }
+
+    @Test
+    void oneCommitReplacesOnlyTheNodesThatHaveAFile() {
+        revtree.file("in/olt-1.yaml", "vlan: 6");
+        revtree.file("in/onu%2F3.json", "{\"id\": \"onu/3\"}");
+        revtree.file("in/.hidden.yaml", "{");
+        String before = revtree.run("export").out();
+        revtree.run("import", directory, "/devices").commit();
+
+        assertThat(revtree.run("export", "--at", "main~1").out()).isEqualTo(before);
+        revtree.run("export", "/devices/olt-1", "--format", "yaml").prints("id: olt-1", "vlan: 6");
+        revtree.run("ls", "/devices").prints("olt-1", "onu%2F2", "onu%2F3");
+        revtree.file("in/old/x.yaml", "{");
+        Result again = revtree.withConstantProgress().run("import", directory, "/devices");
+        assertThat(again.code()).isZero();
+        assertThat(again.out()).isEmpty();
+        assertThat(again.err()).contains("2 files read", "skipped");
+    }
+
+    @Test
+    void aNameCanBeAKeyOfSeveralFields() {
+        revtree.file("in/olt-1,9.yaml", "");
+        revtree.run("import", directory, "/logical_devices/l/ports").commit();
+        revtree.run("get", "/logical_devices/l/ports/olt-1,9").succeeds();
+        assertThat(revtree.run("import", directory, "/devices/olt-1/ports").err()).contains("its name is not a key");
+    }
+
+    @Test
+    void allErrorsAreToldAndNothingIsCommitted() {
+        revtree.file("in/a.yaml", "kind: OLT\nvlan: hunter2");
+        revtree.file("in/b.yaml", "vlan: 1\nid: hunter2");
+        revtree.file("in/c.yaml", "ports:\n- port_no: 1\n- port_no: 1");
+        revtree.file("in/d.yaml", "vlan: 1");
+        Result result = revtree.run("import", directory, "/devices");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.err()).contains("a.yaml:2:", "b.yaml:2:", "c.yaml:3:", "3 errors").doesNotContain("hunter2");
+        revtree.run("ls", "/devices").prints("olt-1", "onu%2F2");
+        revtree.run("import", directory).fails(1, "not a container with keys", "such as /adapters");
+    }
+
+    @Test
+    void aViolationNamesItsFileAndLine() {
+        assertThat(revtree.run("schema", "--unique", "access.Device.vlan").code()).isZero();
+        revtree.file("in/z.yaml", "kind: OLT\nvlan: 5");
+        Result result = revtree.run("import", directory, "/devices");
+        assertThat(result.out() + result.err()).contains("z.yaml:2:");
+    }
+
+    @Test
+    void aServerPreviewsProposesAndCommits() throws IOException {
+        revtree.file("in/new.yaml", "vlan: 6");
+        try (ServedStore served = new ServedStore(revtree, null)) {
+            CommandLineRun anna = served.shell("anna", Role.WRITE);
+            assertThat(anna.run("import", directory, "/devices", "--dry-run").out()).contains("+ /devices/new");
+            assertThat(anna.run("import", directory, "/devices", "--propose").out()).isEqualTo("1\n");
+            anna.run("import", directory, "/devices").commit();
+        }
+    }
+}
