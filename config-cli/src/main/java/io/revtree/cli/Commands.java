@@ -1,6 +1,5 @@
 package io.revtree.cli;
 
-import io.revtree.cli.infer.InferCommand;
 import io.revtree.cli.admin.BackupCommand;
 import io.revtree.cli.admin.CompressCommand;
 import io.revtree.cli.admin.CopyCommand;
@@ -26,6 +25,7 @@ import io.revtree.cli.confirm.RollbackCommand;
 import io.revtree.cli.confirm.UnconfirmedCommand;
 import io.revtree.cli.demo.DemoCommand;
 import io.revtree.cli.edit.EditCommand;
+import io.revtree.cli.infer.InferCommand;
 import io.revtree.cli.login.LoginCommand;
 import io.revtree.cli.login.LogoutCommand;
 import io.revtree.cli.plan.ApplyCommand;

@@ -1,13 +1,14 @@
 package io.revtree.cli;
 
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.server.Role;
 import java.io.IOException;
 import java.nio.file.Path;
-import io.revtree.server.Role;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.revtree.cli.CommandLineRun.Result;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the import of a directory into a tree with a hand-written schema. */
 class DirectoryImportTest {
@@ -46,7 +47,8 @@ class DirectoryImportTest {
         revtree.file("in/olt-1,9.yaml", "");
         revtree.run("import", directory, "/logical_devices/l/ports").commit();
         revtree.run("get", "/logical_devices/l/ports/olt-1,9").succeeds();
-        assertThat(revtree.run("import", directory, "/devices/olt-1/ports").err()).contains("its name is not a key");
+        assertThat(revtree.run("import", directory, "/devices/olt-1/ports").err())
+                .contains("its name is not a key");
     }
 
     @Test
@@ -57,14 +59,17 @@ class DirectoryImportTest {
         revtree.file("in/d.yaml", "vlan: 1");
         Result result = revtree.run("import", directory, "/devices");
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).contains("a.yaml:2:", "b.yaml:2:", "c.yaml:3:", "3 errors").doesNotContain("hunter2");
+        assertThat(result.err())
+                .contains("a.yaml:2:", "b.yaml:2:", "c.yaml:3:", "3 errors")
+                .doesNotContain("hunter2");
         revtree.run("ls", "/devices").prints("olt-1", "onu%2F2");
         revtree.run("import", directory).fails(1, "not a container with keys", "such as /adapters");
     }
 
     @Test
     void aViolationNamesItsFileAndLine() {
-        assertThat(revtree.run("schema", "--unique", "access.Device.vlan").code()).isZero();
+        assertThat(revtree.run("schema", "--unique", "access.Device.vlan").code())
+                .isZero();
         revtree.file("in/z.yaml", "kind: OLT\nvlan: 5");
         Result result = revtree.run("import", directory, "/devices");
         assertThat(result.out() + result.err()).contains("z.yaml:2:");
@@ -75,8 +80,10 @@ class DirectoryImportTest {
         revtree.file("in/new.yaml", "vlan: 6");
         try (ServedStore served = new ServedStore(revtree, null)) {
             CommandLineRun anna = served.shell("anna", Role.WRITE);
-            assertThat(anna.run("import", directory, "/devices", "--dry-run").out()).contains("+ /devices/new");
-            assertThat(anna.run("import", directory, "/devices", "--propose").out()).isEqualTo("1\n");
+            assertThat(anna.run("import", directory, "/devices", "--dry-run").out())
+                    .contains("+ /devices/new");
+            assertThat(anna.run("import", directory, "/devices", "--propose").out())
+                    .isEqualTo("1\n");
             anna.run("import", directory, "/devices").commit();
         }
     }

@@ -1,29 +1,64 @@
 package io.revtree.cli;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.revtree.service.text.Json;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.util.List;
+import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.service.text.Json;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.revtree.cli.CommandLineRun.Result;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the way from files without a schema to a tree, and runs docs/guides/existing-files.md. */
 class InferTest {
-    private static final List<String> NAMES = List.of("name", "Name", "id", "a_b", "aB", "a-b", "a b", "7", "12", "é\"\\", "labels", "LabelsEntry",
-            "root", "google", "message", "_", "x.io/y", "eth0", "eth1", "items", "file_name", "%s");
-    private static final List<String> SCALARS = List.of("0", "-7", "4294967296", "0.5", "false", "true", "\"\"", "\"yes\"", "\"010\"", "\"7\"",
-            "\"~\"", "\"a\\nb\"", "\"text\"", "null");
+    private static final List<String> NAMES = List.of(
+            "name",
+            "Name",
+            "id",
+            "a_b",
+            "aB",
+            "a-b",
+            "a b",
+            "7",
+            "12",
+            "é\"\\",
+            "labels",
+            "LabelsEntry",
+            "root",
+            "google",
+            "message",
+            "_",
+            "x.io/y",
+            "eth0",
+            "eth1",
+            "items",
+            "file_name",
+            "%s");
+    private static final List<String> SCALARS = List.of(
+            "0",
+            "-7",
+            "4294967296",
+            "0.5",
+            "false",
+            "true",
+            "\"\"",
+            "\"yes\"",
+            "\"010\"",
+            "\"7\"",
+            "\"~\"",
+            "\"a\\nb\"",
+            "\"text\"",
+            "null");
 
     @TempDir
     private Path folder;
@@ -38,7 +73,10 @@ class InferTest {
     /** Runs a command that must succeed, with the files of its arguments in the test's folder. */
     private Result run(String line) {
         Result result = revtree.run(Stream.of(ShownCommand.arguments(line.replace(" > net.proto", "")))
-                .map(word -> word.matches("in|devices|\\w+\\.(key|proto|csv|yaml)") ? folder.resolve(word).toString() : word).toArray(String[]::new));
+                .map(word -> word.matches("in|devices|\\w+\\.(key|proto|csv|yaml)")
+                        ? folder.resolve(word).toString()
+                        : word)
+                .toArray(String[]::new));
         assertThat(result.code()).as("%s", result).isZero();
         if (line.endsWith(" > net.proto")) {
             revtree.file("net.proto", result.out());
@@ -54,8 +92,13 @@ class InferTest {
     }
 
     private static List<String> listed(Result result, String heading) {
-        return result.err().lines().dropWhile(line -> !line.startsWith("revtree: " + heading)).skip(1)
-                .takeWhile(line -> line.startsWith(" ")).map(line -> line.replace("/in/*", "").strip()).toList();
+        return result.err()
+                .lines()
+                .dropWhile(line -> !line.startsWith("revtree: " + heading))
+                .skip(1)
+                .takeWhile(line -> line.startsWith(" "))
+                .map(line -> line.replace("/in/*", "").strip())
+                .toList();
     }
 
     @Test
@@ -74,16 +117,25 @@ class InferTest {
                   "443": tls
                 """;
         revtree.file("devices/leaf1.yml", leaf);
-        revtree.file("links.csv", "Type,Node,Node Interface,IP\nleaf,a,e1,x\nleaf,a,e2,y\nspine,b,e1,z\nspine,c,e1,w\n");
+        revtree.file(
+                "links.csv", "Type,Node,Node Interface,IP\nleaf,a,e1,x\nleaf,a,e2,y\nspine,b,e1,z\nspine,c,e1,w\n");
         List<Result> results = Files.readAllLines(Path.of("../docs/guides/existing-files.md")).stream()
-                .filter(line -> line.startsWith("revtree ")).map(this::run).toList();
+                .filter(line -> line.startsWith("revtree "))
+                .map(this::run)
+                .toList();
 
-        assertThat(results.get(5).out().lines()).containsExactlyInAnyOrderElementsOf(("name: leaf1\n" + leaf).lines().toList());
+        assertThat(results.get(5).out().lines())
+                .containsExactlyInAnyOrderElementsOf(
+                        ("name: leaf1\n" + leaf).lines().toList());
         assertThat(run("revtree get /links/a,e2").out()).contains("\"ip\": \"y\"");
-        assertThat(run("revtree get /devices/leaf1").out()).contains("console_ports", "\"9007199254740993\"", "revtree:sealed:");
-        assertThat(run("revtree import devices /devices --key-file net.key").out()).isEmpty();
+        assertThat(run("revtree get /devices/leaf1").out())
+                .contains("console_ports", "\"9007199254740993\"", "revtree:sealed:");
+        assertThat(run("revtree import devices /devices --key-file net.key").out())
+                .isEmpty();
         assertThat(run("revtree schema").out()).contains("option (revtree.plain_export) = true;");
-        new CommandLineRun(folder.resolve("other")).run("init", "--schema", folder.resolve("net.proto").toString(), "--root", "config.Root").fails(1, "--seal-with");
+        new CommandLineRun(folder.resolve("other"))
+                .run("init", "--schema", folder.resolve("net.proto").toString(), "--root", "config.Root")
+                .fails(1, "--seal-with");
     }
 
     @Test
@@ -94,15 +146,27 @@ class InferTest {
                 rbac: {enabled: true}
                 ingress: {enabled: false}
                 labels: {app: web}
+                annotations: {a: b, port: 1}
                 users: {anna: {uid: 1}, ben: {uid: 2}}
                 policies: [{name: a, vlan: 1}, {name: b, vlan: all}]
                 addresses: [{name: a}, {name: a}]
                 height: 1
                 """);
         revtree.file("in/b.json", "{\"height\": 1.5}");
-        assertThat(run("revtree infer in").out()).contains("  Probe livenessProbe", "  Probe readinessProbe", "Rbac rbac", "Ingress ingress",
-                "map<string, string> labels", "map<string, User> users", "repeated Policy policies = 8 [(revtree.merge_key) = \"name\"];",
-                "repeated Address addresses = 9;", "google.protobuf.Value vlan", "optional double height").doesNotContain("plain_export");
+        assertThat(run("revtree infer in").out())
+                .contains(
+                        "  Probe livenessProbe",
+                        "  Probe readinessProbe",
+                        "Rbac rbac",
+                        "Ingress ingress",
+                        "map<string, string> labels",
+                        "Value> annotations",
+                        "map<string, User> users",
+                        "repeated Policy policies = 9 [(revtree.merge_key) = \"name\"];",
+                        "repeated Address addresses = 10;",
+                        "google.protobuf.Value vlan",
+                        "optional double height")
+                .doesNotContain("plain_export");
     }
 
     @Test
@@ -117,6 +181,7 @@ class InferTest {
                 url: postgres://app:hunter2@db/app
                 tacacs: {key: hunter2}
                 snmp: {community: hunter2}
+                envRenderSecret: {A: hunter2}
                 bgp: {community: all}
                 password_type: md5
                 secretName: tls
@@ -125,13 +190,27 @@ class InferTest {
                 tolerations: [{key: gpu, operator: Exists}]
                 """);
         Result inferred = adopt("in");
-        assertThat(listed(inferred, "likely secrets")).containsExactly("adminPassword", "pin", "env.DB_PASSWORD", "vars[*].value", "passwords", "mixed", "url", "tacacs.key", "snmp.community");
-        assertThat(inferred.out() + inferred.err() + run("revtree export").out()).doesNotContain("hunter2", "86420975");
+        assertThat(listed(inferred, "likely secrets"))
+                .containsExactly(
+                        "adminPassword",
+                        "pin",
+                        "env.DB_PASSWORD",
+                        "vars[*].value",
+                        "passwords",
+                        "mixed",
+                        "url",
+                        "tacacs.key",
+                        "snmp.community",
+                        "envRenderSecret.A");
+        assertThat(inferred.out() + inferred.err() + run("revtree export").out())
+                .doesNotContain("hunter2", "86420975");
     }
 
     @Test
     void everyDifferenceOfAnExportIsListed() {
-        revtree.file("in/a.yaml", "{mode: 010, up: yes, version: 1.10, mtu: 1, tags: [a], note: a, day: 2024-01-31, free: [[no]]}");
+        revtree.file(
+                "in/a.yaml",
+                "{mode: 010, up: yes, version: 1.10, mtu: 1, tags: [a], note: a, day: 2024-01-31, free: [[no]]}");
         revtree.file("in/b.yaml", "{mtu: null, tags: [], note: ~, extra: {}}");
         Result inferred = run("revtree infer in");
         assertThat(listed(inferred, "keys that are added")).containsExactly("name");
@@ -148,12 +227,17 @@ class InferTest {
         revtree.file("in/.git/x.json", "{");
         revtree.file("in/a/hosts/100% a,b.yml", "name: other");
         revtree.file("in/b/hosts/empty.yml", "---\n# nothing\n");
-        revtree.file("in/racks.csv", "Racks\nPassword;ID;Serial No.;bgp.asn;Höhe;up;v;v.x\np;0;007;4200000000;1.5;TRUE;1.10;\nq;2;8;;2;false;2;\n");
+        revtree.file(
+                "in/racks.csv",
+                "Racks\nPassword;ID;Serial No.;bgp.asn;Höhe;up;v;v.x\np;0;007;4200000000;1.5;TRUE;1.10;\nq;2;8;;2;false;2;\n");
         revtree.file("in/events.csv", "a,b\n1,x\n1,x\n");
         revtree.file("values.yaml", "replicas: 0");
         revtree.file("steps.yaml", "[{run: b}, {run: a}]");
-        assertThat(adopt("in values.yaml steps.yaml").out()).contains("racks = 4 [(revtree.child_node) = {key: \"id\"}]");
-        assertThat(JsonParser.parseString(run("revtree export --reveal --key-file net.key").out())).isEqualTo(JsonParser.parseString("""
+        assertThat(adopt("in values.yaml steps.yaml").out())
+                .contains("racks = 4 [(revtree.child_node) = {key: \"id\"}]");
+        assertThat(JsonParser.parseString(
+                        run("revtree export --reveal --key-file net.key").out()))
+                .isEqualTo(JsonParser.parseString("""
                 {hosts: [{file_name: '100% a,b', name: other}], b_hosts: [{name: empty}], events: [{a: 1, b: x}, {a: 1, b: x}],
                  racks: [{password: p, id: 0, serial_no: '007', bgp: {asn: 4200000000}, Höhe: 1.5, up: true, v: '1.10'},
                          {password: q, id: 2, serial_no: '8', Höhe: 2, up: false, v: '2'}],
@@ -171,10 +255,21 @@ class InferTest {
         revtree.file("in/e.json", "{\"password\": hunter2}");
         revtree.file("in/f.yml", "a: " + "[".repeat(40) + "]".repeat(40));
         revtree.file("in/g.yml", "{password:hunter2}");
-        Result result = revtree.withConstantProgress().run("infer", folder.resolve("in").toString());
+        Result result =
+                revtree.withConstantProgress().run("infer", folder.resolve("in").toString());
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).contains("8 files read", "same key as a.yaml", "b.yml:2:", "second document", "d.yml:1:", "e.json:1:", "deeper", "7 errors").doesNotContain("hunter2");
+        assertThat(result.err())
+                .contains(
+                        "8 files read",
+                        "same key as a.yaml",
+                        "b.yml:2:",
+                        "second document",
+                        "d.yml:1:",
+                        "e.json:1:",
+                        "deeper",
+                        "7 errors")
+                .doesNotContain("hunter2");
         revtree.run("infer", folder.resolve("none").toString()).fails(1, "does not exist");
         revtree.run("infer", revtree.file("t.csv", "a,a\n1,2\n").toString()).fails(1, "t.csv: columns 1 and 2");
     }
@@ -192,10 +287,14 @@ class InferTest {
         }
         for (int i = 0; i < documents.size(); i++) {
             JsonObject document = documents.get(i);
-            revtree.file("in/" + i + (i % 2 == 0 ? ".json" : ".yaml"), i % 2 == 0 ? document.toString() : Json.yaml(document) + "\n");
+            revtree.file(
+                    "in/" + i + (i % 2 == 0 ? ".json" : ".yaml"),
+                    i % 2 == 0 ? document.toString() : Json.yaml(document) + "\n");
         }
         adopt("in");
-        JsonArray exported = JsonParser.parseString(run("revtree export").out()).getAsJsonObject().getAsJsonArray("in");
+        JsonArray exported = JsonParser.parseString(run("revtree export").out())
+                .getAsJsonObject()
+                .getAsJsonArray("in");
         for (int i = 0; i < documents.size(); i++) {
             documents.get(i).addProperty("name", String.valueOf(i));
             assertThat(withoutEmpty(exported.get(i))).as("seed %s", seed).isEqualTo(withoutEmpty(documents.get(i)));
@@ -212,12 +311,16 @@ class InferTest {
         }
         if (kind == 1) {
             JsonArray list = new JsonArray();
-            Stream.generate(() -> value(common, random, depth - 1)).limit(random.nextInt(4)).forEach(list::add);
+            Stream.generate(() -> value(common, random, depth - 1))
+                    .limit(random.nextInt(4))
+                    .forEach(list::add);
             return list;
         }
         JsonObject object = new JsonObject();
         for (int i = random.nextInt(5); i > 0; i--) {
-            object.add(NAMES.get((kind == 2 ? random : form).nextInt(NAMES.size())), value(kind == 2 ? common : form.nextLong(), random, depth - 1));
+            object.add(
+                    NAMES.get((kind == 2 ? random : form).nextInt(NAMES.size())),
+                    value(kind == 2 ? common : form.nextLong(), random, depth - 1));
         }
         return object;
     }
@@ -226,7 +329,9 @@ class InferTest {
         if (value instanceof JsonArray list) {
             list.forEach(InferTest::withoutEmpty);
         } else if (value instanceof JsonObject object) {
-            object.entrySet().removeIf(member -> Set.of("null", "[]", "{}").contains(withoutEmpty(member.getValue()).toString()));
+            object.entrySet()
+                    .removeIf(member -> Set.of("null", "[]", "{}")
+                            .contains(withoutEmpty(member.getValue()).toString()));
         }
         return value;
     }

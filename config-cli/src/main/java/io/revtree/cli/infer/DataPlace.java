@@ -14,11 +14,18 @@ import java.util.stream.Stream;
 record DataPlace(String path, List<String> names, String separator) {
     /** Returns the place of a child of the root, or of all children of its container. */
     static DataPlace ofNodes(String field, boolean isContainer) {
-        return new DataPlace("/" + field + (isContainer ? "/*" : ""), List.of(isContainer ? InferredNames.singular(field) : field), " ");
+        return new DataPlace(
+                "/" + field + (isContainer ? "/*" : ""),
+                List.of(isContainer ? InferredNames.singular(field) : field),
+                " ");
     }
 
     DataPlace member(String name) {
-        return new DataPlace(path + separator + name, Stream.concat(names.stream(), Stream.of(InferredNames.snake(name))).toList(), ".");
+        return new DataPlace(
+                path + separator + name,
+                Stream.concat(names.stream(), Stream.of(InferredNames.snake(name)))
+                        .toList(),
+                ".");
     }
 
     /** Returns the place of the elements of a list, or of the values of a map. */

@@ -1,20 +1,20 @@
 package io.revtree.cli.infer;
 
-import java.util.stream.Collectors;
-import java.util.EnumSet;
-import java.util.HashSet;
-import io.revtree.service.text.InputException;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.text.InputException;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The summary of all values at one place of the documents. It keeps names and traits, but no values. Not thread-safe. */
 final class DataShape {
@@ -33,13 +33,16 @@ final class DataShape {
     final Map<String, DataShape> members = new LinkedHashMap<>();
 
     /** The elements of the lists; null if no list has one. */
-    @Nullable DataShape elements;
+    @Nullable
+    DataShape elements;
 
     /** The values of the objects, if these are maps. */
-    @Nullable DataShape entries;
+    @Nullable
+    DataShape entries;
 
     /** The members that tell the elements of each list apart; null if no list has an element. */
-    @Nullable Set<String> uniqueMembers;
+    @Nullable
+    Set<String> uniqueMembers;
 
     /** The number of values. */
     long count;
@@ -51,7 +54,8 @@ final class DataShape {
 
     private void add(JsonElement value, JsonSource source, int depth) {
         if (depth > DEPTH_MAX) {
-            throw new InputException("it nests deeper than " + DEPTH_MAX + " levels; flatten it, or write its schema by hand");
+            throw new InputException(
+                    "it nests deeper than " + DEPTH_MAX + " levels; flatten it, or write its schema by hand");
         }
         count++;
         if (value instanceof JsonObject object) {
@@ -62,7 +66,8 @@ final class DataShape {
             if (list.isEmpty()) {
                 traits.add(ValueTrait.EMPTY);
             } else {
-                keepUnique(list.get(0) instanceof JsonObject first ? first.keySet() : Set.of()).removeIf(name -> !isUnique(name, list));
+                keepUnique(list.get(0) instanceof JsonObject first ? first.keySet() : Set.of())
+                        .removeIf(name -> !isUnique(name, list));
             }
         } else {
             ValueTrait.collect(value, traits);
@@ -76,7 +81,8 @@ final class DataShape {
         }
         object.asMap().forEach((name, value) -> {
             if (!has(ValueTrait.TEXT_NAMES)
-                    && !(INTEGER_NAME.matcher(name).matches() && source.key(object, name).getAsJsonPrimitive().isNumber())) {
+                    && !(INTEGER_NAME.matcher(name).matches()
+                            && source.key(object, name).getAsJsonPrimitive().isNumber())) {
                 traits.add(ValueTrait.TEXT_NAMES);
             }
             // YAML reads {password:x} as a name without a value, which must not be printed.
@@ -92,8 +98,10 @@ final class DataShape {
 
     private static boolean isUnique(String name, JsonArray list) {
         Set<String> seen = new HashSet<>();
-        return list.asList().stream().allMatch(element -> element instanceof JsonObject object
-                && object.get(name) instanceof JsonPrimitive value && seen.add(value.getAsString()));
+        return list.asList().stream()
+                .allMatch(element -> element instanceof JsonObject object
+                        && object.get(name) instanceof JsonPrimitive value
+                        && seen.add(value.getAsString()));
     }
 
     private Set<String> keepUnique(Set<String> names) {
@@ -162,7 +170,8 @@ final class DataShape {
 
     /** Returns whether a value here or further inside has a trait. */
     boolean hasWithin(ValueTrait trait) {
-        return has(trait) || Stream.concat(members.values().stream(), items()).anyMatch(inner -> inner.hasWithin(trait));
+        return has(trait)
+                || Stream.concat(members.values().stream(), items()).anyMatch(inner -> inner.hasWithin(trait));
     }
 
     /** Returns the shapes of list elements and map values. */

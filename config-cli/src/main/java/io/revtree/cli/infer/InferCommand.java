@@ -1,17 +1,17 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.command.Subcommand;
+import io.revtree.cli.terminal.Output;
+import io.revtree.service.text.Text;
 import io.revtree.service.value.Arguments;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import picocli.CommandLine.Command;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import io.revtree.cli.terminal.Output;
-import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
 import java.util.stream.Stream;
-import io.revtree.cli.command.Subcommand;
-import io.revtree.service.text.Text;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** The {@code infer} command, which prints a schema for existing files. It needs no store. */
 @Command(
@@ -23,7 +23,10 @@ import io.revtree.service.text.Text;
         },
         footer = {"", "Examples:", "  revtree infer devices links.csv > net.proto"})
 public final class InferCommand extends Subcommand {
-    @Parameters(paramLabel = "DIR", arity = "1..*", description = "A directory, which is read with its subdirectories, or a single file.")
+    @Parameters(
+            paramLabel = "DIR",
+            arity = "1..*",
+            description = "A directory, which is read with its subdirectories, or a single file.")
     private List<Path> sources = new ArrayList<>();
 
     private final Map<InferenceNote, List<String>> notes = new EnumMap<>(InferenceNote.class);
@@ -44,9 +47,14 @@ public final class InferCommand extends Subcommand {
     private List<String> nextCommands(List<InferredChild> children) {
         String init = "init --schema net.proto --root config.Root";
         return Stream.concat(
-                notes.containsKey(InferenceNote.SECRET) ? Stream.of("keygen net.key", init + " --seal-with net.key") : Stream.of(init),
-                children.stream().map(child -> "import " + Arguments.quoted(child.source().toString()) + " /" + child.name()))
-                .map(arguments -> terminal().command() + " " + arguments).toList();
+                        notes.containsKey(InferenceNote.SECRET)
+                                ? Stream.of("keygen net.key", init + " --seal-with net.key")
+                                : Stream.of(init),
+                        children.stream()
+                                .map(child -> "import "
+                                        + Arguments.quoted(child.source().toString()) + " /" + child.name()))
+                .map(arguments -> terminal().command() + " " + arguments)
+                .toList();
     }
 
     private void list(String heading, List<String> lines) {

@@ -9,12 +9,15 @@ enum InferenceNote {
     MIXED("mixed types and nested collections, which stay free JSON"),
     UNKNOWN("places with nothing but nulls and empty collections, which stay free JSON"),
     DROPPED("nulls and empty collections that an export leaves out"),
-    AS_TEXT("values that become texts as they are written, since some are secret numbers, too long, or ambiguous in YAML"
-            + " (yes/no, leading zeros); for another type, write true, false or plain numbers"),
-    RESPELLED("numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
+    AS_TEXT(
+            "values that become texts as they are written, since some are secret numbers, too long, or ambiguous in YAML"
+                    + " (yes/no, leading zeros); for another type, write true, false or plain numbers"),
+    RESPELLED(
+            "numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
     SECRET("likely secrets, marked with (revtree.secret); look for others before the import"),
-    NEEDS_QUOTES("free JSON that import refuses until its ambiguous values, very long numbers, and the numbers and bools"
-            + " within a secret have quotes");
+    NEEDS_QUOTES(
+            "free JSON that import refuses until its ambiguous values, very long numbers, and the numbers and bools"
+                    + " within a secret have quotes");
 
     final String heading;
 

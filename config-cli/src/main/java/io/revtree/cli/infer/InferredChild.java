@@ -1,7 +1,7 @@
 package io.revtree.cli.infer;
 
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * A directory or a file, which becomes a field of the root.

@@ -1,29 +1,35 @@
 package io.revtree.cli.infer;
 
-import java.util.stream.Collectors;
+import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.text.Normalizer;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The conversion of the names in documents to those of fields and messages. */
 final class InferredNames {
     private static final Pattern IDENTIFIER = Pattern.compile("_*+[A-Za-z]\\w*+");
-    private static final Pattern WORD_BOUNDARY = Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
+    private static final Pattern WORD_BOUNDARY =
+            Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
     private static final Pattern ACCENT = Pattern.compile("\\p{M}");
-    private static final Pattern NOT_PLURAL = Pattern.compile(".*(ss|[^pk]us|is|series|alias)|(.*_)?(.?s|dns|tls|qos|eos|aws|mpls|vpls|vpws|https|postgres|tacacs|kubernetes)|.*[^s]");
+    private static final Pattern NOT_PLURAL = Pattern.compile(
+            ".*(ss|[^pk]us|is|series|alias)|(.*_)?(.?s|dns|tls|qos|eos|aws|mpls|vpls|vpws|https|postgres|tacacs|kubernetes)|.*[^s]");
 
     private InferredNames() {}
 
     /** Returns a name as an identifier of lower-case words between underscores. */
     static String snake(String name) {
-        String words = WORD_BOUNDARY.splitAsStream(ACCENT.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll(""))
-                .filter(word -> !word.isEmpty()).collect(Collectors.joining("_")).toLowerCase(Locale.ROOT);
+        String words = WORD_BOUNDARY
+                .splitAsStream(ACCENT.matcher(Normalizer.normalize(name, Normalizer.Form.NFD))
+                        .replaceAll(""))
+                .filter(word -> !word.isEmpty())
+                .collect(Collectors.joining("_"))
+                .toLowerCase(Locale.ROOT);
         return words.isEmpty() ? "field" : Character.isDigit(words.charAt(0)) ? "field_" + words : words;
     }
 
@@ -42,14 +48,18 @@ final class InferredNames {
 
     /** Returns a name in snake case as that of a message. */
     static String pascal(String snake) {
-        return words(snake).stream().map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1)).collect(Collectors.joining());
+        return words(snake).stream()
+                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                .collect(Collectors.joining());
     }
 
     static String singular(String snake) {
         if (NOT_PLURAL.matcher(snake).matches()) {
             return snake;
         }
-        return snake.endsWith("ies") ? snake.replaceFirst("ies$", "y") : snake.replaceFirst("(?<=ss|x|sh|[^a]ch|alias|status)es$|s$", "");
+        return snake.endsWith("ies")
+                ? snake.replaceFirst("ies$", "y")
+                : snake.replaceFirst("(?<=ss|x|sh|[^a]ch|alias|status)es$|s$", "");
     }
 
     /** Returns whether protoc and the JSON codec accept a name as that of a field's member. */
@@ -72,7 +82,8 @@ final class InferredNames {
                 fields.put(name, name);
             }
         }
-        names.forEach(name -> fields.computeIfAbsent(name, unused -> numbered(snake(name), "_", field -> taken.add(folded(field)))));
+        names.forEach(name ->
+                fields.computeIfAbsent(name, unused -> numbered(snake(name), "_", field -> taken.add(folded(field)))));
         return fields;
     }
 

@@ -1,29 +1,29 @@
 package io.revtree.cli.infer;
 
-import io.revtree.service.table.CsvTable;
-import java.io.InputStream;
-import io.revtree.service.text.TextInput;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.service.folder.DocumentFiles;
-import java.nio.file.Files;
-import java.util.HashSet;
-import java.io.IOException;
-import io.revtree.service.text.InputException;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.folder.DocumentFiles;
+import io.revtree.service.table.CsvTable;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.TextInput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import io.revtree.cli.terminal.ProgressPrinter;
 import java.util.Set;
-import io.revtree.cli.terminal.Terminal;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** The pass through directories and files that finds the children of the root, and their shapes. It holds one file at a time. */
 final class InputScan {
@@ -44,8 +44,9 @@ final class InputScan {
     List<InferredChild> read(List<Path> arguments) {
         for (Path argument : arguments) {
             if (!scan(argument)) {
-                throw new CommandFault(argument + (Files.exists(argument) ? " is of an unknown format" : " does not exist")
-                        + "; give a directory, or a .yaml, .yml, .json or .csv file");
+                throw new CommandFault(
+                        argument + (Files.exists(argument) ? " is of an unknown format" : " does not exist")
+                                + "; give a directory, or a .yaml, .yml, .json or .csv file");
             }
         }
         reader.refuseErrors("the input", "no schema was printed");
@@ -79,7 +80,8 @@ final class InputScan {
     private void directory(Path directory) {
         List<Path> files = new ArrayList<>();
         List<Path> others = new ArrayList<>();
-        DocumentFiles.entries(directory).forEach(entry -> (DocumentFiles.isDocument(entry) ? files : others).add(entry));
+        DocumentFiles.entries(directory)
+                .forEach(entry -> (DocumentFiles.isDocument(entry) ? files : others).add(entry));
         if (!files.isEmpty()) {
             container(directory, files);
         }
@@ -106,16 +108,22 @@ final class InputScan {
         });
         Map<String, DataShape> members = new LinkedHashMap<>(shape.members);
         DataShape named = members.get(KEY);
-        Set<String> folded = members.keySet().stream().map(InferredNames::folded).collect(Collectors.toSet());
-        boolean isNameKey = named == null ? !folded.contains(KEY) : named.isOnly(ValueTrait.TEXT) && !hasOtherName.get();
-        String key = isNameKey ? KEY : InferredNames.numbered("file_name", "_", name -> !folded.contains(InferredNames.folded(name)));
+        Set<String> folded =
+                members.keySet().stream().map(InferredNames::folded).collect(Collectors.toSet());
+        boolean isNameKey =
+                named == null ? !folded.contains(KEY) : named.isOnly(ValueTrait.TEXT) && !hasOtherName.get();
+        String key = isNameKey
+                ? KEY
+                : InferredNames.numbered("file_name", "_", name -> !folded.contains(InferredNames.folded(name)));
         // The key is the first field.
         shape.members.clear();
         shape.member(key).traits.add(ValueTrait.TEXT);
         shape.members.putAll(members);
         String field = fieldFor(directory);
         if (shape.member(key).count < shape.count) {
-            notes.accept(InferenceNote.ADDED_KEY, DataPlace.ofNodes(field, true).member(key).path());
+            notes.accept(
+                    InferenceNote.ADDED_KEY,
+                    DataPlace.ofNodes(field, true).member(key).path());
         }
         children.add(new InferredChild(directory, field, shape, true, List.of(key)));
     }
@@ -126,7 +134,8 @@ final class InputScan {
         DataShape shape = new DataShape();
         for (JsonElement node : value instanceof JsonArray list ? list : List.of(value)) {
             if (!node.isJsonObject()) {
-                throw new InputException("it is neither a node nor a list of nodes; put the content below a name such as items");
+                throw new InputException(
+                        "it is neither a node nor a list of nodes; put the content below a name such as items");
             }
             shape.add(node, text);
         }
@@ -136,7 +145,8 @@ final class InputScan {
 
     private void table(Path file) {
         String name = file.toString();
-        CsvTable table = CsvTable.read(TextInput.bytes(name, InputStream.nullInputStream()), name, null, heading -> false);
+        CsvTable table =
+                CsvTable.read(TextInput.bytes(name, InputStream.nullInputStream()), name, null, heading -> false);
         table.notes().forEach(note -> notes.accept(InferenceNote.TABLE, note));
         try {
             children.add(new TableShape(table).child(file, fieldFor(file)));

@@ -2,23 +2,27 @@ package io.revtree.cli.infer;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
-    private static final Pattern SECRET = Pattern.compile("(password|passwd|passphrase|passcode|secret|token|credential|psk|(^|_)(pass|pwd|pw|pin)"
-            + "|(api|app|access|account|auth|authentication|client|encryption|licen[cs]e|master|md5|priv|private|radius|secret|shared|signing|ssh|tacacs|tls|wpa)_?key"
-            + "|key_string|(snmp|ro|rw|read|write)_community|community_string)s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
+    private static final Pattern SECRET = Pattern.compile(
+            "(password|passwd|passphrase|passcode|secret|token|credential|psk|(^|_)(pass|pwd|pw|pin)"
+                    + "|(api|app|access|account|auth|authentication|client|encryption|licen[cs]e|master|md5|priv|private|radius|secret|shared|signing|ssh|tacacs|tls|wpa)_?key"
+                    + "|key_string|(snmp|ro|rw|read|write)_community|community_string)s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
 
     /** Names of references to secrets, and of settings for them. */
-    private static final Pattern REFERENCE = Pattern.compile("(^|_)(existing|pull|from|public|max|min|num|no|use|proxy_pass$)(_|$)");
+    private static final Pattern REFERENCE =
+            Pattern.compile("(^|_)(existing|pull|from|public|max|min|num|no|use|proxy_pass$)(_|$)");
 
-    private static final Pattern GROUP = Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|string_data)$");
+    private static final Pattern GROUP =
+            Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|string_data|secret_env|env_(\\w+_)?secret)$");
     private static final Pattern SETTING = Pattern.compile("(user)?name|namespace|type|file|path|id|provider");
 
     /** Owners of a member {@code key} that is the name of something. */
-    private static final Pattern KEY_OWNER = Pattern.compile("existing|(^|_)(ref|label|tag|selector|toleration|taint|expression)s?$");
+    private static final Pattern KEY_OWNER =
+            Pattern.compile("existing|(^|_)(ref|label|tag|selector|toleration|taint|expression)s?$");
 
     private static final Set<String> BESIDE_PLAIN_KEY = Set.of("value", "values", "operator", "effect", "path");
     private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/:@\\s]*+:[^/@\\s]++@");
@@ -39,7 +43,9 @@ final class LikelySecrets {
 
     /** Returns whether an object is like <code>{name: DB_PASSWORD, value: …}</code>. */
     static boolean isSecretVariable(JsonObject object) {
-        return object.has("value") && object.get(object.has("name") ? "name" : "key") instanceof JsonPrimitive name && isSecretName(name.getAsString());
+        return object.has("value")
+                && object.get(object.has("name") ? "name" : "key") instanceof JsonPrimitive name
+                && isSecretName(name.getAsString());
     }
 
     /** Gives the likely secrets in a shape the trait {@link ValueTrait#SECRET}. */
@@ -55,7 +61,10 @@ final class LikelySecrets {
     }
 
     private static void markScalars(DataShape shape) {
-        if (shape.kinds().isEmpty() || shape.has(ValueTrait.TEXT) || shape.has(ValueTrait.NUMBER) || shape.has(ValueTrait.AMBIGUOUS)) {
+        if (shape.kinds().isEmpty()
+                || shape.has(ValueTrait.TEXT)
+                || shape.has(ValueTrait.NUMBER)
+                || shape.has(ValueTrait.AMBIGUOUS)) {
             shape.traits.add(ValueTrait.SECRET);
         }
         shape.items().forEach(LikelySecrets::markScalars);
@@ -69,9 +78,10 @@ final class LikelySecrets {
         }
         boolean isSnmp = place.names().stream().anyMatch(outer -> outer.contains("snmp"));
         return switch (name) {
-            case "key" -> (member.has(ValueTrait.TEXT) || member.has(ValueTrait.AMBIGUOUS) || isSecretName(parent))
-                    && !KEY_OWNER.matcher(parent).find()
-                    && BESIDE_PLAIN_KEY.stream().noneMatch(owner.members::containsKey);
+            case "key" ->
+                (member.has(ValueTrait.TEXT) || member.has(ValueTrait.AMBIGUOUS) || isSecretName(parent))
+                        && !KEY_OWNER.matcher(parent).find()
+                        && BESIDE_PLAIN_KEY.stream().noneMatch(owner.members::containsKey);
             case "value", "hash", "data" -> isSecretName(parent);
             case "community", "communities" -> isSnmp;
             case "name" -> isSnmp && parent.endsWith("community");

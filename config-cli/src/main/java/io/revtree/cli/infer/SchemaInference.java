@@ -1,27 +1,41 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.infer.InferredMessage.InferredField;
+import io.revtree.cli.infer.InferredMessage.InferredType;
+import io.revtree.internal.bridge.StoredFiles;
 import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import io.revtree.internal.bridge.StoredFiles;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.revtree.cli.infer.InferredMessage.InferredField;
-import io.revtree.cli.infer.InferredMessage.InferredType;
+import org.jspecify.annotations.Nullable;
 
 /** The choice of messages and fields for shapes. Each place gets the narrowest type from which its values come back equal. */
 final class SchemaInference {
     /** The last words of the names of merge keys. */
-    private static final Set<String> KEY_WORDS = Set.of("name", "id", "sequence", "key", "address", "prefix", "ip", "host", "hostname", "interface", "port", "path", "number");
+    private static final Set<String> KEY_WORDS = Set.of(
+            "name",
+            "id",
+            "sequence",
+            "key",
+            "address",
+            "prefix",
+            "ip",
+            "host",
+            "hostname",
+            "interface",
+            "port",
+            "path",
+            "number");
 
     /** Fields that unrelated things have in common. */
-    private static final Set<String> GENERIC = Set.of("name", "id", "type", "enabled", "description", "value", "key", "label");
+    private static final Set<String> GENERIC =
+            Set.of("name", "id", "type", "enabled", "description", "value", "key", "label");
 
     private final BiConsumer<InferenceNote, String> notes;
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
@@ -36,7 +50,8 @@ final class SchemaInference {
 
     /** Returns the .proto text of a root with these children. */
     String proto(List<InferredChild> children) {
-        InferredMessage root = new InferredMessage(children.stream().map(this::child).toList());
+        InferredMessage root =
+                new InferredMessage(children.stream().map(this::child).toList());
         return new InferredProto(root).text(needsPlainExport);
     }
 
@@ -49,13 +64,18 @@ final class SchemaInference {
             notes.accept(InferenceNote.NO_KEY, "/" + child.name());
         }
         child.key().forEach(name -> child.shape().member(name).traits.remove(ValueTrait.SECRET));
-        return new InferredField(message(child.shape(), place, child.key()).within(child.isContainer() ? "repeated " : "", ""),
-                child.name(), List.of("(revtree.child_node) = {" + (key.isEmpty() ? "" : "key: \"" + key + "\"") + "}"));
+        return new InferredField(
+                message(child.shape(), place, child.key()).within(child.isContainer() ? "repeated " : "", ""),
+                child.name(),
+                List.of("(revtree.child_node) = {" + (key.isEmpty() ? "" : "key: \"" + key + "\"") + "}"));
     }
 
     private InferredType message(DataShape shape, DataPlace place, List<String> key) {
         Map<String, String> names = InferredNames.fields(shape.members.keySet());
-        Set<String> renamed = names.keySet().stream().filter(name -> !name.equals(names.get(name))).map(InferredNames::folded).collect(Collectors.toSet());
+        Set<String> renamed = names.keySet().stream()
+                .filter(name -> !name.equals(names.get(name)))
+                .map(InferredNames::folded)
+                .collect(Collectors.toSet());
         List<InferredField> fields = new ArrayList<>();
         shape.members.forEach((name, member) -> {
             boolean isTextKey = key.contains(name) && member.isOnly(ValueTrait.TEXT);
@@ -73,9 +93,11 @@ final class SchemaInference {
             }
             fields.add(new InferredField(type, Objects.requireNonNull(names.get(name)), options));
         });
-        boolean isDistinctive = fields.stream().filter(field -> !GENERIC.contains(field.name())).count() >= 2;
+        boolean isDistinctive =
+                fields.stream().filter(field -> !GENERIC.contains(field.name())).count() >= 2;
         InferredMessage message = messages.computeIfAbsent(
-                new Signature(Set.copyOf(fields), isDistinctive ? "" : InferredNames.noun(place.name())), unused -> new InferredMessage(fields));
+                new Signature(Set.copyOf(fields), isDistinctive ? "" : InferredNames.noun(place.name())),
+                unused -> new InferredMessage(fields));
         message.places.add(place);
         return new InferredType("%s", message, false);
     }
@@ -89,16 +111,22 @@ final class SchemaInference {
         }
         List<String> candidates = element.fields.stream()
                 .filter(field -> !field.type().isSecret() && field.type().text().matches("optional (string|int..)"))
-                .map(InferredField::name).filter(unique::contains).toList();
+                .map(InferredField::name)
+                .filter(unique::contains)
+                .toList();
         String first = element.fields.get(0).name();
-        Stream<String> leading = Stream.of(first).filter(name -> KEY_WORDS.contains(InferredNames.lastWord(InferredNames.snake(name))));
-        return Stream.concat(leading, Stream.of("id", "name")).filter(candidates::contains).findFirst();
+        Stream<String> leading =
+                Stream.of(first).filter(name -> KEY_WORDS.contains(InferredNames.lastWord(InferredNames.snake(name))));
+        return Stream.concat(leading, Stream.of("id", "name"))
+                .filter(candidates::contains)
+                .findFirst();
     }
 
     private InferredType field(DataShape shape, DataPlace place) {
         InferredType collection = collection(shape, place);
         InferredType type = collection == null ? single(shape, place, false) : collection;
-        if ((shape.has(ValueTrait.NULL) && !type.text().equals("google.protobuf.Value")) || (collection != null && shape.has(ValueTrait.EMPTY))) {
+        if ((shape.has(ValueTrait.NULL) && !type.text().equals("google.protobuf.Value"))
+                || (collection != null && shape.has(ValueTrait.EMPTY))) {
             notes.accept(InferenceNote.DROPPED, place.path());
         }
         // Without presence, an export would leave out false, 0 and the empty text.
@@ -111,7 +139,8 @@ final class SchemaInference {
         }
         if (shape.isOnly(ValueTrait.OBJECT) && (shape.entries != null || LikelyMaps.isMap(shape, place))) {
             needsPlainExport |= !shape.has(ValueTrait.TEXT_NAMES);
-            return single(shape.becomeMap(), place.item(), true).within(shape.has(ValueTrait.TEXT_NAMES) ? "map<string, " : "map<int32, ", ">");
+            return single(shape.becomeMap(), place.item(), true)
+                    .within(shape.has(ValueTrait.TEXT_NAMES) ? "map<string, " : "map<int32, ", ">");
         }
         return null;
     }
@@ -125,7 +154,8 @@ final class SchemaInference {
             return shape.members.isEmpty() ? free("Struct", shape, place) : message(shape, place, List.of());
         }
         String scalar = shape.isScalar() ? scalar(shape, place) : null;
-        return scalar == null ? free(shape.isOnly(ValueTrait.LIST) ? "ListValue" : "Value", shape, place)
+        return scalar == null
+                ? free(shape.isOnly(ValueTrait.LIST) ? "ListValue" : "Value", shape, place)
                 : new InferredType(scalar, null, scalar.equals("string") && shape.has(ValueTrait.SECRET));
     }
 
@@ -150,16 +180,24 @@ final class SchemaInference {
     }
 
     private InferredType free(String type, DataShape shape, DataPlace place) {
-        boolean isUnknown = shape.members.isEmpty() && shape.items().findAny().isEmpty() && Set.of(ValueTrait.OBJECT, ValueTrait.LIST).containsAll(shape.kinds());
-        notes.accept(needsQuotes(shape) ? InferenceNote.NEEDS_QUOTES : isUnknown ? InferenceNote.UNKNOWN : InferenceNote.MIXED, place.path());
+        boolean isUnknown = shape.members.isEmpty()
+                && shape.items().findAny().isEmpty()
+                && Set.of(ValueTrait.OBJECT, ValueTrait.LIST).containsAll(shape.kinds());
+        notes.accept(
+                needsQuotes(shape)
+                        ? InferenceNote.NEEDS_QUOTES
+                        : isUnknown ? InferenceNote.UNKNOWN : InferenceNote.MIXED,
+                place.path());
         noteRespelled(shape, place);
         return new InferredType("google.protobuf." + type, null, shape.hasWithin(ValueTrait.SECRET));
     }
 
     /** Returns whether free JSON refuses a value of a shape. Only texts can be sealed. */
     private static boolean needsQuotes(DataShape shape) {
-        return shape.hasWithin(ValueTrait.AMBIGUOUS) || shape.hasWithin(ValueTrait.BEYOND_DOUBLE)
-                || (shape.hasWithin(ValueTrait.SECRET) && (shape.hasWithin(ValueTrait.NUMBER) || shape.hasWithin(ValueTrait.BOOL)));
+        return shape.hasWithin(ValueTrait.AMBIGUOUS)
+                || shape.hasWithin(ValueTrait.BEYOND_DOUBLE)
+                || (shape.hasWithin(ValueTrait.SECRET)
+                        && (shape.hasWithin(ValueTrait.NUMBER) || shape.hasWithin(ValueTrait.BOOL)));
     }
 
     private void noteRespelled(DataShape shape, DataPlace place) {

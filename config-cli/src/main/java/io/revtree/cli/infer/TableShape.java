@@ -1,23 +1,23 @@
 package io.revtree.cli.infer;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import io.revtree.service.table.Cells;
-import java.util.stream.Collectors;
-import io.revtree.service.table.CsvTable;
-import java.util.HashSet;
-import io.revtree.service.text.InputException;
-import java.util.stream.IntStream;
 import com.google.gson.JsonPrimitive;
+import io.revtree.service.table.Cells;
+import io.revtree.service.table.CsvTable;
+import io.revtree.service.table.CsvTable.Row;
+import io.revtree.service.text.InputException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.revtree.service.table.CsvTable.Row;
 
 /** The shape and the key of the rows of a table. Cells have no types, so a column is a text unless all its cells look alike. */
 final class TableShape {
@@ -39,18 +39,21 @@ final class TableShape {
 
     TableShape(CsvTable table) {
         this.table = table;
-        List<String> headings = table.header().cells().stream().map(Cells::unguarded).toList();
+        List<String> headings =
+                table.header().cells().stream().map(Cells::unguarded).toList();
         if (headings.size() > DataShape.NAMES_MAX) {
             throw new InputException("it has more than " + DataShape.NAMES_MAX + " columns; remove some");
         }
-        Map<String, Long> uses = headings.stream().collect(Collectors.groupingBy(TableShape::folded, Collectors.counting()));
+        Map<String, Long> uses =
+                headings.stream().collect(Collectors.groupingBy(TableShape::folded, Collectors.counting()));
         for (int i = 0; i < headings.size(); i++) {
             String heading = headings.get(i);
             if (heading.isBlank() || heading.equalsIgnoreCase("_path")) {
                 continue;
             }
             if (headings.indexOf(heading) < i) {
-                throw new InputException("columns " + (headings.indexOf(heading) + 1) + " and " + (i + 1) + " have the same heading; rename one");
+                throw new InputException("columns " + (headings.indexOf(heading) + 1) + " and " + (i + 1)
+                        + " have the same heading; rename one");
             }
             addColumn(i, members(heading, uses));
         }
@@ -63,11 +66,13 @@ final class TableShape {
     /** Returns the names from a row to a column. A heading stays as it is if an import would not recognize it in snake case. */
     private static List<String> members(String heading, Map<String, Long> uses) {
         boolean isPath = FIELD_PATH.matcher(heading).matches()
-                && IntStream.range(0, heading.length()).noneMatch(i -> heading.charAt(i) == '.' && uses.containsKey(folded(heading.substring(0, i))));
+                && IntStream.range(0, heading.length())
+                        .noneMatch(i -> heading.charAt(i) == '.' && uses.containsKey(folded(heading.substring(0, i))));
         if (isPath) {
             return Stream.of(heading.split("\\.", -1)).map(InferredNames::snake).toList();
         }
-        boolean isRecognized = heading.matches("[\\p{Punct} ]*[A-Za-z]\\p{ASCII}*") && uses.getOrDefault(folded(heading), 0L) == 1;
+        boolean isRecognized =
+                heading.matches("[\\p{Punct} ]*[A-Za-z]\\p{ASCII}*") && uses.getOrDefault(folded(heading), 0L) == 1;
         return List.of(isRecognized ? InferredNames.snake(heading) : heading);
     }
 
@@ -77,15 +82,20 @@ final class TableShape {
             column.traits.addAll(Set.of(ValueTrait.OBJECT, ValueTrait.TEXT_NAMES, ValueTrait.COLUMNS));
             column = column.member(name);
         }
-        List<String> cells = table.rows().stream().map(row -> row.cell(position)).filter(cell -> !cell.isEmpty()).toList();
-        boolean isNumber = cells.stream().allMatch(INTEGER.asMatchPredicate()) || cells.stream().allMatch(DECIMAL.asMatchPredicate());
+        List<String> cells = table.rows().stream()
+                .map(row -> row.cell(position))
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+        boolean isNumber = cells.stream().allMatch(INTEGER.asMatchPredicate())
+                || cells.stream().allMatch(DECIMAL.asMatchPredicate());
         if (cells.isEmpty()) {
             column.traits.add(ValueTrait.TEXT);
         } else if (cells.stream().allMatch(cell -> cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false"))) {
             column.traits.add(ValueTrait.BOOL);
         } else {
             for (String cell : cells) {
-                ValueTrait.collect(isNumber ? new JsonPrimitive(new BigDecimal(cell)) : new JsonPrimitive(cell), column.traits);
+                ValueTrait.collect(
+                        isNumber ? new JsonPrimitive(new BigDecimal(cell)) : new JsonPrimitive(cell), column.traits);
             }
         }
         if (names.size() == 1 && cells.size() == table.rows().size()) {
@@ -97,11 +107,14 @@ final class TableShape {
     InferredChild child(Path file, String field) {
         LikelySecrets.mark(shape, DataPlace.ofNodes(field, true));
         List<String> candidates = filled.keySet().stream()
-                .filter(name -> Stream.of(ValueTrait.SECRET, ValueTrait.FRACTION, ValueTrait.BOOL).noneMatch(shape.member(name)::has))
+                .filter(name -> Stream.of(ValueTrait.SECRET, ValueTrait.FRACTION, ValueTrait.BOOL)
+                        .noneMatch(shape.member(name)::has))
                 .toList();
         // People put the identifying columns first; a later one is often unique by chance.
         List<String> key = single(candidates.stream().filter(KEY_NAMES::contains))
-                .or(() -> leading(candidates)).or(() -> single(candidates.stream())).orElse(List.of());
+                .or(() -> leading(candidates))
+                .or(() -> single(candidates.stream()))
+                .orElse(List.of());
         return new InferredChild(file, field, shape, true, key);
     }
 
@@ -124,7 +137,8 @@ final class TableShape {
         List<Integer> positions = key.stream().map(filled::get).toList();
         Set<List<String>> seen = new HashSet<>();
         for (Row row : table.rows()) {
-            if (!seen.add(positions.stream().map(row::cell).map(Cells::unguarded).toList())) {
+            if (!seen.add(
+                    positions.stream().map(row::cell).map(Cells::unguarded).toList())) {
                 return false;
             }
         }

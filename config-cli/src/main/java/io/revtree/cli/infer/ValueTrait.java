@@ -1,11 +1,11 @@
 package io.revtree.cli.infer;
 
-import java.math.BigInteger;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
-import java.util.regex.Pattern;
-import java.util.Set;
 import io.revtree.internal.proto.json.UntypedScalar;
+import java.math.BigInteger;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A property of a value that matters for the type of its field. A value can have several. */
 enum ValueTrait {
@@ -42,8 +42,11 @@ enum ValueTrait {
     static void collect(JsonElement written, Set<ValueTrait> traits) {
         JsonElement value;
         try {
-            value = written instanceof JsonPrimitive primitive && primitive.isNumber()
-                    && primitive.getAsNumber() instanceof UntypedScalar scalar ? scalar.typed() : written;
+            value = written instanceof JsonPrimitive primitive
+                            && primitive.isNumber()
+                            && primitive.getAsNumber() instanceof UntypedScalar scalar
+                    ? scalar.typed()
+                    : written;
         } catch (IllegalArgumentException e) {
             traits.add(AMBIGUOUS);
             return;

@@ -1,38 +1,38 @@
 package io.revtree.cli.write;
 
-import java.util.ArrayList;
-import io.revtree.service.text.ChildKeys;
-import java.util.stream.Collectors;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.ConfigPath;
-import io.revtree.service.folder.DocumentFiles;
-import io.revtree.service.request.Edit;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.HashMap;
-import io.revtree.service.text.InputException;
-import io.revtree.internal.proto.json.InvalidJsonException;
-import io.revtree.InvalidPathException;
-import io.revtree.internal.proto.json.JsonSource;
-import java.util.List;
-import java.util.Map;
 import com.google.protobuf.Message;
-import org.jspecify.annotations.Nullable;
-import io.revtree.service.Outcome;
-import io.revtree.service.value.ParsedValue;
-import java.nio.file.Path;
-import io.revtree.internal.bridge.PathDeclaration;
-import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.ConfigPath;
+import io.revtree.InvalidPathException;
 import io.revtree.Schema;
-import io.revtree.service.value.SourceLocation;
-import io.revtree.service.value.SourceMap;
-import io.revtree.cli.terminal.Terminal;
-import io.revtree.service.text.Text;
-import io.revtree.cli.command.TreeConnection;
-import io.revtree.service.TypedPath;
 import io.revtree.Violation;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.Outcome;
+import io.revtree.service.TypedPath;
+import io.revtree.service.folder.DocumentFiles;
+import io.revtree.service.folder.DocumentFiles.ChildFile;
+import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
-import io.revtree.service.folder.DocumentFiles.ChildFile;
+import io.revtree.service.text.ChildKeys;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.Text;
+import io.revtree.service.value.ParsedValue;
+import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A directory whose YAML and JSON files each replace or add one child of a container. The name of a file is the child's key. */
 final class DirectoryInput implements ImportInput {
@@ -63,8 +63,10 @@ final class DirectoryInput implements ImportInput {
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
             Message node = tree.service().codec().readWhole(text, place.type());
             if (!declared.keyOf(node, 0, path).equals(key)) {
-                throw new InvalidJsonException(text.positionOf("$." + declared.keyFields().get(0)),
-                        "the key (" + String.join(", ", declared.keyFields()) + ") differs from the name of the file; leave it out, or rename the file");
+                throw new InvalidJsonException(
+                        text.positionOf("$." + declared.keyFields().get(0)),
+                        "the key (" + String.join(", ", declared.keyFields())
+                                + ") differs from the name of the file; leave it out, or rename the file");
             }
             ConfigPath child = place.path().with(key);
             new ChildKeys(tree.json(), declared, child, text).checkNode(node);
@@ -96,9 +98,11 @@ final class DirectoryInput implements ImportInput {
     private List<Path> files() {
         List<Path> files = new ArrayList<>();
         List<Path> others = new ArrayList<>();
-        DocumentFiles.entries(directory).forEach(entry -> (DocumentFiles.isDocument(entry) ? files : others).add(entry));
+        DocumentFiles.entries(directory)
+                .forEach(entry -> (DocumentFiles.isDocument(entry) ? files : others).add(entry));
         if (files.isEmpty()) {
-            throw new CommandFault(directory + " has no .yaml, .yml or .json file; import each subdirectory and table by itself");
+            throw new CommandFault(
+                    directory + " has no .yaml, .yml or .json file; import each subdirectory and table by itself");
         }
         if (!others.isEmpty()) {
             terminal.errorLine("revtree: skipped " + Text.plain(others.get(0).toString())
@@ -114,14 +118,16 @@ final class DirectoryInput implements ImportInput {
                 .map(child -> ", such as " + place.path().field(child.name()))
                 .findFirst()
                 .orElse("");
-        return new CommandFault(place.path() + " is not a container with keys; give one behind the directory" + example);
+        return new CommandFault(
+                place.path() + " is not a container with keys; give one behind the directory" + example);
     }
 
     /** Adds the key fields that only the name of a file has, and returns the key as a path has it. */
     private static String complete(ChildFile file, PathDeclaration declared) {
         List<String> fields = declared.keyFields();
         List<String> parts = file.key(fields.size());
-        String key = declared.canonicalKey(parts.stream().map(ConfigPath::encode).collect(Collectors.joining(",")));
+        String key =
+                declared.canonicalKey(parts.stream().map(ConfigPath::encode).collect(Collectors.joining(",")));
         if (key == null) {
             throw new InputException("its name is not a key, which is " + declared.expectedKey() + "; rename the file");
         }

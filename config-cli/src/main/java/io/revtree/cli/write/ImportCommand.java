@@ -1,7 +1,5 @@
 package io.revtree.cli.write;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
@@ -13,6 +11,8 @@ import io.revtree.service.text.Format;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,7 +40,10 @@ import picocli.CommandLine.TypeConversionException;
         })
 public final class ImportCommand extends CommitCommand {
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The JSON, YAML or CSV file, a directory, or - for stdin.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "The JSON, YAML or CSV file, a directory, or - for stdin.")
     private String file = "";
 
     @Parameters(

@@ -1,24 +1,24 @@
 package io.revtree.service.folder;
 
+import com.google.gson.JsonObject;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import java.util.function.Consumer;
-import java.nio.file.Files;
-import io.revtree.service.text.Format;
-import java.util.HashMap;
-import java.io.IOException;
-import io.revtree.service.text.InputException;
 import io.revtree.internal.proto.json.InvalidJsonException;
-import com.google.gson.JsonObject;
 import io.revtree.internal.proto.json.JsonSource;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.stream.Stream;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.InputException;
 import io.revtree.service.text.Text;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.yaml.YamlText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The reader of directories that have no manifest, and one YAML or JSON file for each child of a container. It collects the errors of
@@ -40,7 +40,9 @@ public final class DocumentFiles {
     public record ChildFile(Path file, String segment, JsonSource text, JsonObject members) {
         /** Returns the name as a key of at most so many parts, without escapes. */
         public List<String> key(int parts) {
-            return Stream.of(segment.split(",", parts)).map(part -> ConfigPath.decode(part, part)).toList();
+            return Stream.of(segment.split(",", parts))
+                    .map(part -> ConfigPath.decode(part, part))
+                    .toList();
         }
     }
 
@@ -53,7 +55,9 @@ public final class DocumentFiles {
     /** Returns the files and subdirectories of a directory by name, without hidden ones. */
     public static List<Path> entries(Path directory) {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(entry -> !entry.getFileName().toString().startsWith(".")).sorted().toList();
+            return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new InputException(directory + " cannot be read: " + Text.reason(e), e);
         }
@@ -72,11 +76,13 @@ public final class DocumentFiles {
                 String segment = segmentOf(file);
                 Path other = bySegment.putIfAbsent(segment, file);
                 if (other != null) {
-                    throw new InputException("it has the same key as " + other.getFileName() + "; rename or remove one of them");
+                    throw new InputException(
+                            "it has the same key as " + other.getFileName() + "; rename or remove one of them");
                 }
                 JsonSource filled = text instanceof YamlText yaml && yaml.isEmpty() ? JsonSource.ofJson("{}") : text;
                 if (!(filled.parse() instanceof JsonObject members)) {
-                    throw new InvalidJsonException(text.positionOf("$"),
+                    throw new InvalidJsonException(
+                            text.positionOf("$"),
                             "a file in a directory is one node, and needs names at its top; put the content below a name such as items,"
                                     + " or give a list of nodes as a file by itself");
                 }
@@ -86,7 +92,8 @@ public final class DocumentFiles {
     }
 
     private static String segmentOf(Path file) {
-        String name = Objects.requireNonNull(FileNames.withoutEnding(file.getFileName().toString()));
+        String name = Objects.requireNonNull(
+                FileNames.withoutEnding(file.getFileName().toString()));
         if (name.indexOf('\uFFFD') >= 0) {
             throw new InputException("its name cannot be decoded; set LC_ALL=C.UTF-8, or rename the file");
         }

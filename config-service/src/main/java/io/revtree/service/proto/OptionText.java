@@ -1,6 +1,5 @@
 package io.revtree.service.proto;
 
-import com.google.protobuf.DescriptorProtos.FileOptions;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FeatureSet;
@@ -8,6 +7,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.DescriptorProtos.FileOptions;
 import com.google.protobuf.DescriptorProtos.MessageOptions;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -141,7 +141,9 @@ final class OptionText {
     }
 
     private void custom(Message options, int number, UnknownFieldSet.Field field, List<String> texts) {
-        if (options instanceof FileOptions && number == PLAIN_EXPORT && field.getVarintList().size() == 1) {
+        if (options instanceof FileOptions
+                && number == PLAIN_EXPORT
+                && field.getVarintList().size() == 1) {
             imports.add("revtree/options.proto");
             texts.add("(revtree.plain_export) = " + field.getVarintList().contains(1L));
             return;

@@ -119,13 +119,22 @@ final class MessageWriter {
     }
 
     private boolean isPlain(FieldDescriptor field) {
-        return whole && field.getFile().getOptions().getUnknownFields().getField(PLAIN_EXPORT).getVarintList().contains(1L);
+        return whole
+                && field.getFile()
+                        .getOptions()
+                        .getUnknownFields()
+                        .getField(PLAIN_EXPORT)
+                        .getVarintList()
+                        .contains(1L);
     }
 
     /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
     private String name(FieldDescriptor field) {
-        return field.toProto().hasJsonName() && isPlain(field) && field.equals(types.field(field.getContainingType(), field.getJsonName()))
-                ? field.getJsonName() : field.getName();
+        return field.toProto().hasJsonName()
+                        && isPlain(field)
+                        && field.equals(types.field(field.getContainingType(), field.getJsonName()))
+                ? field.getJsonName()
+                : field.getName();
     }
 
     private void writeField(FieldDescriptor field, Object value) {
@@ -179,7 +188,8 @@ final class MessageWriter {
 
     private void writeEntries(FieldDescriptor map, Map<String, Object> entries) {
         FieldDescriptor value = map.getMessageType().findFieldByName("value");
-        boolean hasIntegerNames = isPlain(map) && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
+        boolean hasIntegerNames =
+                isPlain(map) && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
         Consumer<String> names = hasIntegerNames ? out::integerName : out::name;
         out.beginObject();
         entries.forEach((name, held) -> {
