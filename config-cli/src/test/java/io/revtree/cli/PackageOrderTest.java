@@ -28,6 +28,7 @@ class PackageOrderTest {
             CLI + ".confirm",
             CLI + ".read",
             CLI + ".write",
+            CLI + ".load",
             CLI + ".infer",
             CLI + ".plan",
             CLI + ".proposal",

@@ -162,6 +162,15 @@ class TablesTest {
     }
 
     @Test
+    void aRowOfValuesDoesNotBecomeTheFieldsOfAnInferredSchema() {
+        revtree.run(
+                        "infer",
+                        revtree.file("hosts.csv", "a,hunter2,10.0.0.1\nb,hunter3,10.0.0.2")
+                                .toString())
+                .fails(1, "row 1, column 3 looks like a value");
+    }
+
+    @Test
     void rowsWithoutKeysFillOnlyAnEmptyList() {
         assertThat(load("asn\n2\n1\n", "/peers").code()).isZero();
 

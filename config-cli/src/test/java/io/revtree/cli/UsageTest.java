@@ -25,6 +25,7 @@ class UsageTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "infer",
                 "init",
                 "import",
                 "export",

@@ -68,6 +68,7 @@ class ShellParityTest {
 
     /** The commands that need the store itself, or no tree at all. */
     private static final Set<String> OTHER_COMMANDS = Set.of(
+            "infer",
             "init",
             "reconcile",
             "agent",

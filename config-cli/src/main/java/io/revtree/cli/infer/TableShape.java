@@ -24,6 +24,7 @@ final class TableShape {
     private static final int KEY_COLUMNS_MAX = 4;
     private static final int LEADING_COLUMNS_MAX = 8;
     private static final Set<String> KEY_NAMES = Set.of("id", "name", "hostname");
+    private static final Pattern NUMBER_OR_ADDRESS = Pattern.compile("\\d[\\d.:/]*");
     private static final Pattern FIELD_PATH = Pattern.compile("[A-Za-z]\\w*(\\.[A-Za-z]\\w*){1,20}");
 
     /** Numbers that keep their spelling, unlike 007 and 1.10. */
@@ -50,6 +51,10 @@ final class TableShape {
             String heading = headings.get(i);
             if (heading.isBlank() || heading.equalsIgnoreCase("_path")) {
                 continue;
+            }
+            if (NUMBER_OR_ADDRESS.matcher(heading).matches()) { // the other cells of such a row may be secrets
+                throw new InputException("row " + table.header().number() + ", column " + (i + 1)
+                        + " looks like a value; put a name above each column");
             }
             if (headings.indexOf(heading) < i) {
                 throw new InputException("columns " + (headings.indexOf(heading) + 1) + " and " + (i + 1)

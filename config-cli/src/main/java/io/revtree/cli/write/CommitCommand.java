@@ -140,7 +140,7 @@ public abstract class CommitCommand extends ServiceCommand {
      * Returns the command with its arguments, to be the message of a commit. Of fields it has only the names, because a
      * message can outlive a value, which may be a secret. It has at most 200 characters.
      */
-    final String typed() {
+    protected final String typed() {
         Stream<String> conditions = valuesOf("--where")
                 .map(each -> "--where " + FieldCondition.withoutValue(each).split("\\[", 2)[0]);
         Stream<String> arguments = spec().positionalParameters().stream()

@@ -30,7 +30,7 @@ final class TableResource {
         JsonPart body = JsonBody.read(
                 call, Reply.JSON, Map.of("$.paths", Write.EDITS_MAX, "$.columns", COLUMNS_MAX, "$.where", COLUMNS_MAX));
         body.refuseOthers("pattern", "where", "columns", "paths");
-        TreeState state = call.state();
+        TreeState state = call.parameters().text("at") == null ? call.head() : call.state();
         call.parameters().refuseOthers();
         Search search = new Search(body.required("pattern").text(), JsonEdits.texts(body.member("where")), null);
         state.find(search).close(); // a refusal must come before the answer begins

@@ -1,4 +1,4 @@
-package io.revtree.cli.write;
+package io.revtree.cli.load;
 
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;

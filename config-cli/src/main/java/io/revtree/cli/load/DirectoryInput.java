@@ -1,4 +1,4 @@
-package io.revtree.cli.write;
+package io.revtree.cli.load;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;

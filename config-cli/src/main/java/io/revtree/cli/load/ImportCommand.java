@@ -1,10 +1,11 @@
-package io.revtree.cli.write;
+package io.revtree.cli.load;
 
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.cli.write.CommitCommand;
 import io.revtree.service.request.Choices;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.text.Format;
@@ -23,7 +24,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "import",
         description = {
-            "Replace the tree or a part of it with a JSON or YAML file, or set fields from a table.",
+            "Replace nodes with JSON or YAML files, or set their fields from a table.",
             "The command prints the id of the commit.",
             "Fields and children that are not in the file are removed. Equal ones stay unchanged. The limit is 64 MiB;"
                     + " import a larger tree in parts.",
