@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Keyring;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code export --dir}. */
 class ExportFolderTest {
@@ -112,7 +115,7 @@ class ExportFolderTest {
         assertThat(files())
                 .containsOnlyKeys("revtree.yaml", "README.md", OLT, ONU)
                 .containsEntry(OLT, before.get(OLT));
-        assertThat(files().get(ONU)).startsWith("# mine\r\nid: onu/2\r\n").contains("vlan: 7\r\n");
+        assertThat(files().get(ONU)).isEqualTo(before.get(ONU) + "vlan: 7\r\n");
         assertThat(files().get("revtree.yaml")).contains(commit).endsWith("# ours\n");
         assertThat(config.resolve("adapters")).doesNotExist();
     }
@@ -240,12 +243,65 @@ class ExportFolderTest {
         export("--force").prints("1 file written, 0 removed, 1 unchanged");
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false"})
+    void aHotfixChangesOnlyItsValueAndBecomesTheBase(Charset charset, boolean hasMark) throws IOException {
+        export("--split", "/devices/*").succeeds();
+        String text = (hasMark ? "\ufeff" : "") + "# 😀\r\nparentId: 'olt-1' # uplink\r\n\r\nkind: ONU # why\r\n";
+        Files.writeString(config.resolve(ONU), text, charset);
+        for (String kind : List.of("OLT", "ONU")) {
+            revtree.run("set", "/devices/onu%2F2", "kind=" + kind).commit();
+
+            assertThat(export().err()).isEmpty();
+
+            assertThat(config.resolve(ONU))
+                    .hasBinaryContent(text.replace("ONU", kind).getBytes(charset));
+            assertThat(revtree.run("plan", config.toString(), "--exact", "--exit-code")
+                            .code())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void theFilesThatLoseCommentsAreNamed() throws IOException {
+        revtree.file("config/" + OLT, "# head\nvlan: [ # broken\n");
+        revtree.file("config/" + ONU, "kind: ONU # stays\nlabels: {a: ' # not a comment'}\n");
+        assertThat(export("--split", "/devices/*", "--force").err())
+                .contains(OLT + " has lost comments")
+                .hasLineCount(1);
+        assertThat(files().get(OLT)).startsWith("# head\nid: olt-1\n");
+
+        revtree.file("config/" + ONU, "kind: ONU # stays\nlabels:\n  a: b # goes\n  c: d\n");
+        assertThat(export("--force").err()).contains(ONU + " has lost comments").hasLineCount(1);
+    }
+
+    @Test
+    void sealingAndRekeyingKeepCommentsButNoPlainSecretInAnAnchor() throws IOException {
+        String key = folder.resolve("tree.key").toString();
+        Keyring.generate(Path.of(key));
+        revtree.run("schema", "--secret", "access.Device.snmp_community", "--seal-with", key);
+        revtree.run("set", "/devices/onu%2F2", "snmp_community=hunter2");
+        revtree.file("config/" + ONU, "x-a: &a hunter2\nsnmp_community: *a # why\nparent_id: olt-1\nkind: ONU\n");
+        String sealed = "snmp_community: revtree:sealed:\\S+ # why\nparent_id: olt-1\nkind: ONU\n";
+
+        export("--split", "/devices/*", "--force").succeeds();
+        String before = files().get(ONU);
+        assertThat(before).matches(sealed);
+
+        revtree.run("rekey", "--key-file", key);
+        export().succeeds();
+        assertThat(files().get(ONU)).matches(sealed).isNotEqualTo(before);
+    }
+
     @Test
     void aRewrittenFileKeepsItsHead() throws IOException {
         String head = "# first\n\n--- # second\n  # owner: team x\n$schema: \"a.json\"\n";
-        revtree.file("config/" + OLT, head + "vlan: 1\n");
-        revtree.file("config/devices/onu%2F2.json", "{\"vlan\": 1, \"$schema\": \"b.json\"}");
-        export("--split", "/devices/*", "--force").succeeds();
+        revtree.file(
+                "config/" + OLT,
+                head
+                        + "labels:\n  site: |-\n    Faro\nmodel: a\n    # would join Faro\nkind: OLT\nvlan: 5\nports: []\n");
+        revtree.file("config/devices/onu%2F2.json", "{\"vlan\"\n: 1, \"$schema\": \"b.json\"}");
+        assertThat(export("--split", "/devices/*", "--force").err()).contains(OLT + " has lost comments");
         assertThat(files().get(OLT)).startsWith(head + "id: olt-1\n");
         assertThat(files().get("devices/onu%2F2.json")).startsWith("{\n  \"$schema\": \"b.json\",\n  \"id\"");
         export().prints("0 files written, 0 removed, 2 unchanged");

@@ -111,6 +111,7 @@ public final class ExportCommand extends RevealingCommand {
                     ProgressPrinter.ofFolders(terminal()));
         }
         landed("the folder is written");
+        result.lostComments().forEach(file -> note(Text.plain(file) + " has lost comments; review its diff"));
         out.line(Text.count(result.written(), "file", "files") + " written, " + result.removed() + " removed, "
                 + result.unchanged() + " unchanged");
     }

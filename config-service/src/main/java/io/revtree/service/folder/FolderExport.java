@@ -19,6 +19,7 @@ import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.Json;
 import io.revtree.service.text.Text;
+import io.revtree.service.yaml.YamlEditor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,8 +57,12 @@ public final class FolderExport {
             @Nullable Format format,
             boolean isForced) {}
 
-    /** The numbers of the files of nodes, by what has happened to them. */
-    public record Result(int written, int removed, int unchanged) {}
+    /**
+     * The numbers of the files of nodes, by what has happened to them.
+     *
+     * @param lostComments the written files that have lost comments, as the user would type them
+     */
+    public record Result(int written, int removed, int unchanged, List<String> lostComments) {}
 
     /** The step that records a new export in the tree. It runs before any file is touched, and may refuse. */
     @FunctionalInterface
@@ -79,6 +84,7 @@ public final class FolderExport {
     private final Function<String, TreeState> states;
     private final FolderListener listener;
     private final FolderTexts folder;
+    private final List<String> lostComments = new ArrayList<>();
 
     /** The manifest that the folder has; null if it has none, or a broken one that is replaced. */
     private final @Nullable Manifest old;
@@ -201,7 +207,7 @@ public final class FolderExport {
         // Write the manifest last: its commit must never be ahead of the files.
         FolderWriter writer = new FolderWriter(directory, folder);
         gone.forEach(writer::remove);
-        Map<ConfigPath, String> names = write(writer, kept, due);
+        Map<ConfigPath, String> names = write(writer, new FileEditor(layout, folder), files, kept, due);
         String commit =
                 keepsCommit && old != null ? old.commit() : state.commit().id().toString();
         writeManifest(
@@ -214,7 +220,7 @@ public final class FolderExport {
                         longKeys(names),
                         Bridge.mappingsHash(state.schema())),
                 isSameFolder);
-        return new Result(due.size(), gone.size(), unchanged);
+        return new Result(due.size(), gone.size(), unchanged, List.copyOf(lostComments));
     }
 
     /**
@@ -352,18 +358,47 @@ public final class FolderExport {
     }
 
     /** Writes the files that are due, and returns the names of all files. */
-    private Map<ConfigPath, String> write(FolderWriter writer, List<NodeFile> kept, Map<ConfigPath, Message> due) {
+    private Map<ConfigPath, String> write(
+            FolderWriter writer,
+            FileEditor editor,
+            FolderFiles files,
+            List<NodeFile> kept,
+            Map<ConfigPath, Message> due) {
         Map<ConfigPath, String> names = new HashMap<>();
         kept.forEach(file -> names.put(file.path(), file.name()));
         writer.keep(kept);
         Format format = options.format != null ? options.format : usualFormat(names.values());
         Runnable counter = listener.counter("of " + due.size() + " written");
+        Map<ConfigPath, NodeFile> existing = kept.stream()
+                .filter(file -> due.containsKey(file.path()))
+                .collect(Collectors.toMap(NodeFile::path, file -> file));
         due.forEach((path, content) -> {
             String name = names.computeIfAbsent(path, unused -> writer.newName(path, format));
-            writer.write(name, inStyleOf(name, json.whole(content, Format.ofFile(name)) + "\n"));
+            NodeFile file = existing.get(path);
+            String before = folder.texts().get(name);
+            Message written = files.nodes().get(path.toString());
+            // A file that is as an export wrote it has nothing to keep, and writing is faster than editing.
+            String edited = file == null || before == null || (written != null && before.equals(text(name, written)))
+                    ? null
+                    : editor.edit(file, before, content);
+            writeFile(writer, name, edited != null ? edited : inStyleOf(name, text(name, content)));
             counter.run();
         });
         return names;
+    }
+
+    private String text(String name, Message content) {
+        return json.whole(content, Format.ofFile(name)) + "\n";
+    }
+
+    private void writeFile(FolderWriter writer, String name, String text) {
+        String before = folder.texts().getOrDefault(name, "");
+        if (Format.ofFile(name) == Format.YAML
+                && before.contains("#")
+                && YamlEditor.commentSigns(text) < YamlEditor.commentSigns(before)) {
+            lostComments.add(folder.shown(name));
+        }
+        writer.write(name, text);
     }
 
     private static Format usualFormat(Collection<String> names) {
@@ -408,7 +443,8 @@ public final class FolderExport {
                 return;
             }
         }
-        writer.write(
+        writeFile(
+                writer,
                 Manifest.FILE,
                 before == null ? Manifest.HEADER + manifest.text() : inStyleOf(Manifest.FILE, manifest.text()));
     }

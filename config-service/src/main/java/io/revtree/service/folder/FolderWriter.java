@@ -4,7 +4,10 @@ import io.revtree.ConfigPath;
 import io.revtree.service.folder.Layout.NodeFile;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
+import io.revtree.service.yaml.Encoding;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -100,7 +103,9 @@ final class FolderWriter {
             Path directory = directory(parent(name));
             Path written = directory.resolve(temporary);
             try {
-                Files.writeString(written, text, StandardOpenOption.CREATE_NEW);
+                Encoding encoding = encoding(name);
+                String mark = encoding.markLength() > 0 ? "\ufeff" : "";
+                Files.writeString(written, mark + text, encoding.charset(), StandardOpenOption.CREATE_NEW);
                 Files.move(written, entry(directory, name), StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
                 Files.deleteIfExists(written);
@@ -108,6 +113,17 @@ final class FolderWriter {
             }
         } catch (IOException e) {
             throw failed(name, "written", e);
+        }
+    }
+
+    /** Returns the encoding that a file has; UTF-8 for a new one. */
+    private Encoding encoding(String name) throws IOException {
+        Path file = entries.get(name);
+        if (file == null || !folder.texts().containsKey(name)) {
+            return new Encoding(StandardCharsets.UTF_8, 0);
+        }
+        try (InputStream content = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+            return Encoding.of(content.readNBytes(3));
         }
     }
 

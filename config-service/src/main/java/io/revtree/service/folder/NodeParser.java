@@ -56,9 +56,15 @@ final class NodeParser {
     /** Returns the node of a file, and adds the file's errors; null if it cannot be read as a node. */
     @Nullable
     Message parse(NodeFile file, FolderFaults faults) {
+        return parse(file, source(file), faults);
+    }
+
+    /** Returns the node that a file would have with another text, and adds that text's errors. */
+    @Nullable
+    Message parse(NodeFile file, JsonSource source, FolderFaults faults) {
         String shown = folder.shown(file.name());
         try {
-            JsonSource text = completed(file);
+            JsonSource text = completed(file, source);
             Level level = file.level();
             Message node = codec.readWhole(text, level.declared.type());
             Checks checks = new Checks(file, text, node, faults);
@@ -120,9 +126,8 @@ final class NodeParser {
     }
 
     /** Returns the text of a file with the parts of the key that only its name has. */
-    private JsonSource completed(NodeFile file) {
+    private JsonSource completed(NodeFile file, JsonSource text) {
         Level level = file.level();
-        JsonSource text = source(file);
         JsonElement value = codec.parse(text, level.declared.type());
         if (value instanceof JsonObject members) {
             members.remove(EDITOR_SCHEMA);

@@ -3,8 +3,8 @@
  * the tree is not here, but in core.
  *
  * <p>{@code FolderTexts} reads the files of a folder, {@code Layout} maps each file name to its node, and {@code NodeParser} parses the
- * file into that node's message. In the other direction, {@code FolderExport.export} has the steps of an export, and {@code FileNames}
- * escapes keys for use in file names.
+ * file into that node's message. In the other direction, {@code FolderExport.export} has the steps of an export, {@code FileEditor}
+ * changes existing files in place, and {@code FileNames} escapes keys for use in file names.
  */
 @NullMarked
 package io.revtree.service.folder;

@@ -81,7 +81,8 @@ final class YamlPositions {
         return leadsThere ? end : 0;
     }
 
-    private static Event first(YamlEvents events) {
+    /** Returns the first event of the first document that is not empty. */
+    static Event first(YamlEvents events) {
         Event first = events.next();
         while (!(first instanceof NodeEvent) || YamlDocument.isNull(first)) {
             first = events.next();

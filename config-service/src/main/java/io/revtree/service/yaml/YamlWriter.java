@@ -156,6 +156,8 @@ public final class YamlWriter implements JsonSink {
         separate();
         if (!(value instanceof JsonPrimitive primitive)) {
             text.append("null");
+        } else if (primitive.isNumber() && primitive.getAsNumber() instanceof YamlScalar plain) {
+            text.append(plain.toString().contains("\n") ? quoted(plain.toString()) : plain.toString());
         } else if (!primitive.isString()) {
             // Without a sign, 1.0E9 is a text for YAML 1.1.
             text.append(primitive.getAsString().replaceFirst("E(?=\\d)", "E+"));
@@ -218,7 +220,7 @@ public final class YamlWriter implements JsonSink {
                 && string.chars().allMatch(c -> c == '\n' || c == ' ' || isVisible((char) c));
     }
 
-    private static String quoted(String string) {
+    static String quoted(String string) {
         String json = new JsonPrimitive(string).toString();
         StringBuilder yaml = new StringBuilder(json.length());
         for (int i = 0; i < json.length(); i++) {
