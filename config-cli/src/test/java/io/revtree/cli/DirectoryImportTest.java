@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.cli.CommandLineRun.Result;
 import io.revtree.server.Role;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,5 +87,32 @@ class DirectoryImportTest {
                     .isEqualTo("1\n");
             anna.run("import", directory, "/devices").commit();
         }
+    }
+
+    @Test
+    void anExportOverTheImportedFilesChangesOnlyTheChangedLines(@TempDir Path other) throws IOException {
+        CommandLineRun own = new CommandLineRun(other);
+        String text = """
+    asn: 4200000001 # private
+    console-ports: # front
+      - {baud-rate: 1200, type: usb} # old
+      - {baud-rate: 9600, type: rj45} # tested
+    """;
+        Path file = own.file("config/types/a.yml", text);
+        String types = other.resolve("config/types").toString();
+        own.run(
+                        "init",
+                        "--root",
+                        "config.Root",
+                        "--schema",
+                        own.file("t.proto", own.run("infer", types).out()).toString())
+                .commit();
+        own.run("import", types, "/types").commit();
+        own.run("set", "/types/a", "asn=4200000002", "console_ports[0]=null").commit();
+
+        own.run("export", "--dir", other.resolve("config").toString(), "--split", "/types/*", "--force");
+
+        assertThat(Files.readString(file))
+                .isEqualTo(text.replace("0001", "0002").replaceFirst(".*usb.*\n", ""));
     }
 }

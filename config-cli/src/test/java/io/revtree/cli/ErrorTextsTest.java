@@ -41,7 +41,7 @@ class ErrorTextsTest {
     private static final Set<String> INDEPENDENT_OF_WORDS = Set.of(
             "CommitInfo", // the message of a commit
             "FaultList", // looks for the id of an object
-            "FolderFaults", // limits the length
+            "InputFaults", // limits the length
             "Patterns", // shows a placeholder instead of the key that stood in for it
             "RequestException", // removes the path, which it has as data
             "StoreAddress"); // shows a URL as the user gave it

@@ -78,6 +78,7 @@ class TablesTest {
         assertReadAsPlain(("\uFEFF" + PLAIN).getBytes(StandardCharsets.UTF_16LE));
         assertReadAsPlain(PLAIN.getBytes(StandardCharsets.ISO_8859_1));
         assertReadAsPlain(PLAIN.getBytes(Charset.forName("IBM850")), "--encoding", "cp850");
+        assertReadAsPlain(PLAIN.replace("\n", ",Notes\n").getBytes(StandardCharsets.UTF_8), "--skip", "notes");
     }
 
     @Test
@@ -141,7 +142,7 @@ class TablesTest {
                         "9:9",
                         "10:2",
                         "10:3",
-                        "revtree: stdin has 17 errors; nothing was committed");
+                        "revtree: stdin has 17 errors; nothing was committed; --skip HEADING leaves a column out");
         assertThat(result.err())
                 .contains("did you mean role?", "1.23E+11 was mangled", "is in row 4 too")
                 .doesNotContain("4.56");
@@ -155,6 +156,7 @@ class TablesTest {
         load("a,hunter2\nb,hunter3").fails(1, "no row of headings");
         load("name,serial_no\na,\"open\nb,x\n").fails(1, "row 2", "quotes");
         load("name\na", "/").fails(1, "not a container");
+        assertThat(load("name,vlan\na,1\nTotal,1").err()).contains("stdin:3:1: Total looks like a row of sums");
         assertThat(load("vlan\n1").err()).contains("give the table name");
         assertThat(load("name,ports\na,[]").err()).contains("is a child");
         assertThat(load("_path,asn\n/peers/0,1").err()).contains("path of a node in /devs");

@@ -2,19 +2,20 @@ package io.revtree.simulation;
 
 import static io.revtree.simulation.Installation.MAIN;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.LogQuery;
 import io.revtree.service.TreeHead;
-import io.revtree.service.folder.FolderListener;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
+import io.revtree.service.table.TableFile;
 import io.revtree.service.table.TableImport;
+import io.revtree.service.text.InputListener;
 import io.revtree.status.TargetQuery;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -92,17 +93,18 @@ final class TreeCommands {
     void importTable(Step step) {
         Cell cell = step.cell(product.plain(step.branch()));
         String value = step.value(cell.field());
-        byte[] table = ("_path," + cell.field() + "\n" + cell.path() + "," + value).getBytes(StandardCharsets.UTF_8);
+        ByteString table = ByteString.copyFromUtf8("_path," + cell.field() + "\n" + cell.path() + "," + value);
         calls.write(
                 step,
                 step.branch(),
                 "import a table with " + cell + "=" + value,
                 Intent.exactly(Map.of(cell, value)),
                 (head, options) -> {
-                    FolderListener refusing = new FolderListener(done -> rows -> {}, errors -> {
+                    InputListener refusing = new InputListener(done -> rows -> {}, errors -> {
                         throw RequestException.unfit(errors.toString());
                     });
-                    List<Edit> edits = new TableImport(table, "table", null, head, "/").edits(refusing);
+                    List<Edit> edits =
+                            new TableImport(new TableFile("table", table, null, List.of()), head, "/").edits(refusing);
                     return head.write(
                             new Write.Edits(edits, List.of(), head.commit().id().toString()), options);
                 });

@@ -2,12 +2,13 @@ package io.revtree.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.service.folder.FolderListener;
+import com.google.protobuf.ByteString;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
+import io.revtree.service.table.TableFile;
 import io.revtree.service.table.TableImport;
 import io.revtree.service.text.InputException;
-import java.nio.charset.StandardCharsets;
+import io.revtree.service.text.InputListener;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -90,13 +91,11 @@ class TableFuzzTest {
 
     @Test
     void anyTableIsReadOrRefused() {
-        FolderListener silent = new FolderListener(done -> rows -> {}, errors -> {});
+        InputListener silent = new InputListener(done -> rows -> {}, errors -> {});
         assertReadOrRefused(
                 List.of("", "id,", "id,vlan,labels,installed\n", "_path,", "_path,id\n"),
                 text -> new TableImport(
-                                text.getBytes(StandardCharsets.UTF_8),
-                                "table",
-                                null,
+                                new TableFile("table", ByteString.copyFromUtf8(text), null, List.of()),
                                 head,
                                 text.startsWith("_") ? "/" : "/devices")
                         .edits(silent));

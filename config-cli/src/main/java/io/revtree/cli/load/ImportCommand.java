@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import com.google.protobuf.ByteString;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
@@ -8,12 +9,14 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
 import io.revtree.service.request.Choices;
 import io.revtree.service.table.CsvTable;
+import io.revtree.service.table.TableFile;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -70,6 +73,12 @@ public final class ImportCommand extends CommitCommand {
             description = "The encoding of a table, such as windows-1251; by default UTF-8, UTF-16 or windows-1252.")
     private @Nullable String encoding;
 
+    @Option(
+            names = "--skip",
+            paramLabel = "HEADING",
+            description = "Leave out this column of a table. It can be repeated.")
+    private List<String> skipped = List.of();
+
     private @Nullable ImportInput input;
 
     @Override
@@ -88,17 +97,24 @@ public final class ImportCommand extends CommitCommand {
 
     private ImportInput read() {
         if (!file.isEmpty() && !file.equals("-") && Files.isDirectory(Path.of(file))) {
-            if (format != null || encoding != null) {
-                throw usage("the files of a directory are read by their endings; leave out --format and --encoding");
+            if (format != null || encoding != null || !skipped.isEmpty()) {
+                throw usage(
+                        "the files of a directory are read by their endings; leave out --format, --encoding and --skip");
             }
             return new DirectoryInput(Path.of(file), terminal());
         }
         String name = file.equals("-") ? "stdin" : file;
         if (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv")) {
-            return new TableInput(TextInput.bytes(file, terminal().in()), name, charset(), terminal());
+            return new TableInput(
+                    new TableFile(
+                            name,
+                            ByteString.copyFrom(TextInput.bytes(file, terminal().in())),
+                            charset(),
+                            skipped),
+                    terminal());
         }
-        if (encoding != null) {
-            throw usage("--encoding is for tables; JSON and YAML are in UTF-8 or UTF-16");
+        if (encoding != null || !skipped.isEmpty()) {
+            throw usage("--encoding and --skip are only for tables");
         }
         if (format == null && file.matches("(?is).*\\.(xlsx?|ods)")) {
             throw new CommandFault(file + " is a workbook; save its sheet as CSV, and import that");

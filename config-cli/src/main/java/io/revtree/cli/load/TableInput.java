@@ -8,32 +8,28 @@ import io.revtree.service.Outcome;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.table.TableFile;
 import io.revtree.service.table.TableImport;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.SourceLocation;
-import java.nio.charset.Charset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A CSV file whose rows change or add nodes. */
 final class TableInput implements ImportInput {
 
-    private final byte[] bytes;
-    private final String name;
-    private final @Nullable Charset charset;
+    private final TableFile file;
     private final Terminal terminal;
     private @Nullable TableImport table;
 
-    TableInput(byte[] bytes, String name, @Nullable Charset charset, Terminal terminal) {
-        this.bytes = bytes;
-        this.name = name;
-        this.charset = charset;
+    TableInput(TableFile file, Terminal terminal) {
+        this.file = file;
         this.terminal = terminal;
     }
 
     @Override
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
-        TableImport rows = new TableImport(bytes, name, charset, tree.head(), path);
+        TableImport rows = new TableImport(file, tree.head(), path);
         table = rows;
         rows.notes().forEach(this::note);
         List<Edit> edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));

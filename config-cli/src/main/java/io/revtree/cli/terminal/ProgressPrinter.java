@@ -1,6 +1,6 @@
 package io.revtree.cli.terminal;
 
-import io.revtree.service.folder.FolderListener;
+import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,13 +30,13 @@ public final class ProgressPrinter<P> implements Consumer<P> {
     }
 
     /** Returns the listener that prints the progress of work on a folder, and the errors of its files. */
-    public static FolderListener ofFolders(Terminal terminal) {
+    public static InputListener ofFolders(Terminal terminal) {
         return of(terminal, "file", "files");
     }
 
     /** Returns the listener that prints the progress of work on the parts of an input, and their errors. */
-    public static FolderListener of(Terminal terminal, String one, String many) {
-        return new FolderListener(
+    public static InputListener of(Terminal terminal, String one, String many) {
+        return new InputListener(
                 done -> new ProgressPrinter<Integer>(terminal, count -> Text.count(count, one, many) + " " + done)
                         ::accept,
                 errors -> {

@@ -7,6 +7,8 @@ import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.yaml.YamlText;
@@ -25,8 +27,8 @@ import java.util.stream.Stream;
  * all files. They quote no value, since the files can have secrets that no schema marks yet. Not thread-safe.
  */
 public final class DocumentFiles {
-    private final FolderFaults faults = new FolderFaults();
-    private final FolderListener listener;
+    private final InputFaults faults = new InputFaults();
+    private final InputListener listener;
     private final Runnable progress;
 
     /**
@@ -47,7 +49,7 @@ public final class DocumentFiles {
     }
 
     /** Creates a reader that tells a listener of its progress and its errors. */
-    public DocumentFiles(FolderListener listener) {
+    public DocumentFiles(InputListener listener) {
         this.listener = listener;
         this.progress = listener.counter("read");
     }

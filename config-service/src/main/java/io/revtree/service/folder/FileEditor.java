@@ -7,6 +7,7 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.folder.Layout.NodeFile;
 import io.revtree.service.text.Format;
+import io.revtree.service.text.InputFaults;
 import io.revtree.service.yaml.YamlEditor;
 import io.revtree.service.yaml.YamlEditor.Syntax;
 import java.util.HashSet;
@@ -58,7 +59,7 @@ final class FileEditor {
     }
 
     private @Nullable Message read(NodeFile file, String text) {
-        FolderFaults faults = new FolderFaults();
+        InputFaults faults = new InputFaults();
         Message node = parser.parse(file, Format.ofFile(file.name()).source(text), faults);
         return faults.isEmpty() ? node : null;
     }

@@ -7,6 +7,8 @@ import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
 import java.io.File;
 import java.io.IOException;
@@ -62,7 +64,7 @@ public final class FileSchemas {
      * @param listener gets the errors of the manifest
      * @return the settings of VS Code that assign the schemas to the files, for a workspace in the working directory
      */
-    public String write(Path folder, FolderListener listener) {
+    public String write(Path folder, InputListener listener) {
         List<Kind> kinds = new ArrayList<>();
         collect(new Kind(layout(folder, listener).root, "", List.of()), kinds);
         String prefix = Path.of("")
@@ -95,11 +97,11 @@ public final class FileSchemas {
     }
 
     /** Reads the manifest alone: the errors of other files are what an editor is wanted for. */
-    private Layout layout(Path folder, FolderListener listener) {
+    private Layout layout(Path folder, InputListener listener) {
         FolderTexts texts = FolderTexts.read(folder, listener);
         String file = texts.shown(Manifest.FILE);
         String text = texts.texts().get(Manifest.FILE);
-        FolderFaults faults = text == null ? texts.faults() : new FolderFaults();
+        InputFaults faults = text == null ? texts.faults() : new InputFaults();
         Manifest manifest = text == null ? null : Manifest.parse(text, file, faults);
         faults.refuse(texts.folder(), listener, "");
         try {

@@ -85,9 +85,10 @@ final class FileTarget {
             spellings.put(field == null ? name : field.getName(), name);
         });
         wanted.asMap().forEach((name, value) -> {
-            String spelled = Objects.requireNonNullElse(spellings.remove(name), name);
-            FieldDescriptor field = type.findFieldByName(name);
-            PathDeclaration child = node == null ? null : node.child(name);
+            FieldDescriptor field = codec.field(type, name);
+            String protoName = field == null ? name : field.getName();
+            String spelled = Objects.requireNonNullElse(spellings.remove(protoName), name);
+            PathDeclaration child = node == null ? null : node.child(protoName);
             result.add(spelled, value(old.get(spelled), value, field == null ? FREE : field, field == null, child));
         });
         spellings.forEach((name, spelled) -> {
@@ -231,6 +232,9 @@ final class FileTarget {
     private @Nullable JsonElement meaning(JsonElement written, FieldDescriptor field, boolean isElement) {
         try {
             Object value = codec.readValue(new ParsedValue(NOWHERE, written, "$"), field, isElement);
+            if (value instanceof Message message) {
+                return JsonSource.ofJson(codec.whole(message)).parse();
+            }
             JsonElement json = value == null ? JsonNull.INSTANCE : codec.element(field, value);
             // Numbers only have equal values and hashes if both are parsed.
             return value instanceof Number ? JsonSource.ofJson(json.toString()).parse() : json;

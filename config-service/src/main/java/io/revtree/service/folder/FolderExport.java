@@ -17,6 +17,8 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Json;
 import io.revtree.service.text.Text;
 import io.revtree.service.yaml.YamlEditor;
@@ -82,7 +84,7 @@ public final class FolderExport {
     private final Json json;
     private final TreeState state;
     private final Function<String, TreeState> states;
-    private final FolderListener listener;
+    private final InputListener listener;
     private final FolderTexts folder;
     private final List<String> lostComments = new ArrayList<>();
 
@@ -96,7 +98,7 @@ public final class FolderExport {
             Json json,
             TreeState state,
             Function<String, TreeState> states,
-            FolderListener listener) {
+            InputListener listener) {
         this.states = states;
         this.directory = directory;
         this.options = options;
@@ -106,7 +108,7 @@ public final class FolderExport {
         this.listener = listener;
         this.folder = FolderTexts.readAny(directory, listener);
         String text = folder.texts().get(Manifest.FILE);
-        FolderFaults faults = new FolderFaults();
+        InputFaults faults = new InputFaults();
         this.old = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
         if (!options.isForced || options.patterns.isEmpty()) {
             faults.refuse(folder.folder(), listener, "; nothing was exported");
@@ -126,7 +128,7 @@ public final class FolderExport {
             TreeState state,
             Function<String, TreeState> states,
             Keeper keeper,
-            FolderListener listener) {
+            InputListener listener) {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
             throw new InputException(directory + " is not a directory; name one for --dir, or a new one");
         }
@@ -148,7 +150,7 @@ public final class FolderExport {
         Manifest unexported = new Manifest(name, canonical, null, canonical, List.of(), null);
         List<String> gone = new ArrayList<>();
         Map<String, NodeFile> present = presentFiles(layout.knowing(wanted.keySet()), gone);
-        FolderFaults unreadable = new FolderFaults();
+        InputFaults unreadable = new InputFaults();
         FolderFiles files = new FolderFiles(
                 folder, Objects.requireNonNullElse(old, unexported), layout, present, unreadable, null, listener);
 
@@ -294,7 +296,7 @@ public final class FolderExport {
             boolean wasCovered = before != null ? before.covers(name) : old != null && old.matches(name);
             (wasCovered && !layout.covers(name) ? uncovered : names).add(name);
         }
-        FolderFaults faults = folder.faults();
+        InputFaults faults = folder.faults();
         Map<String, NodeFile> files = layout.filesOf(names, folder, faults);
         faults.refuse(folder.folder(), listener, "; nothing was exported");
         return files;

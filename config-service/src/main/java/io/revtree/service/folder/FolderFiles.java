@@ -11,6 +11,8 @@ import io.revtree.folder.Folder;
 import io.revtree.service.TreeState;
 import io.revtree.service.folder.Layout.NodeFile;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputListener;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.nio.file.Path;
@@ -44,9 +46,9 @@ public final class FolderFiles {
             Manifest manifest,
             Layout layout,
             Map<String, NodeFile> files,
-            FolderFaults faults,
+            InputFaults faults,
             @Nullable OlderFiles older,
-            FolderListener listener) {
+            InputListener listener) {
         this.folder = folder;
         this.manifest = manifest;
         this.layout = layout;
@@ -67,8 +69,8 @@ public final class FolderFiles {
         }
     }
 
-    private @Nullable Message parse(NodeFile file, OlderFiles older, FolderFaults faults) {
-        FolderFaults own = new FolderFaults();
+    private @Nullable Message parse(NodeFile file, OlderFiles older, InputFaults faults) {
+        InputFaults own = new InputFaults();
         Message node = parser.parse(file, own);
         Message converted = node == null || older.areAllOlder() ? older.read(file) : null;
         if (converted != null) {
@@ -79,9 +81,9 @@ public final class FolderFiles {
     }
 
     /** Reads a folder for a merge into a state. It also refuses a file such as {@code b.txt} in place of the file of an existing node. */
-    public static FolderFiles read(Path folder, TreeState head, FolderListener listener) {
+    public static FolderFiles read(Path folder, TreeState head, InputListener listener) {
         FolderFiles read = read(folder, head.schema(), listener);
-        FolderFaults faults = new FolderFaults();
+        InputFaults faults = new InputFaults();
         for (String name : read.folder.otherFiles(true)) {
             String path = read.layout.nodeOf(name.replaceFirst("\\.\\w+$", ".yaml"));
             if (path != null && !read.files.containsKey(path) && head.exists(path)) {
@@ -93,7 +95,7 @@ public final class FolderFiles {
     }
 
     /** Reads a folder from the disk, as {@link #of} reads its texts. */
-    public static FolderFiles read(Path folder, Schema schema, FolderListener listener) {
+    public static FolderFiles read(Path folder, Schema schema, InputListener listener) {
         return of(FolderTexts.read(folder, listener), schema, listener);
     }
 
@@ -102,14 +104,14 @@ public final class FolderFiles {
      *
      * @throws InputException after all errors of all files have been reported
      */
-    public static FolderFiles of(FolderTexts folder, Schema schema, FolderListener listener) {
+    public static FolderFiles of(FolderTexts folder, Schema schema, InputListener listener) {
         return of(folder, schema, null, listener, "");
     }
 
     /** @param remedy the end of the line that counts the errors */
     static FolderFiles of(
-            FolderTexts folder, Schema schema, @Nullable OlderFiles older, FolderListener listener, String remedy) {
-        FolderFaults faults = folder.faults();
+            FolderTexts folder, Schema schema, @Nullable OlderFiles older, InputListener listener, String remedy) {
+        InputFaults faults = folder.faults();
         String text = folder.texts().get(Manifest.FILE);
         Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
         FolderFiles files = null;

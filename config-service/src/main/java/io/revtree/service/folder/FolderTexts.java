@@ -4,6 +4,8 @@ import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
 import io.revtree.service.text.TextInput;
 import java.io.IOException;
@@ -32,7 +34,7 @@ public final class FolderTexts {
 
     private final String folder;
     private final SortedMap<String, String> texts = new TreeMap<>();
-    private final FolderFaults faults = new FolderFaults();
+    private final InputFaults faults = new InputFaults();
 
     /** The files with other endings than those of nodes. */
     private final List<String> otherFiles = new ArrayList<>();
@@ -52,7 +54,7 @@ public final class FolderTexts {
     }
 
     /** Reads a folder, which must have a manifest. Progress goes to the listener. */
-    public static FolderTexts read(Path folder, FolderListener listener) {
+    public static FolderTexts read(Path folder, InputListener listener) {
         if (!Files.exists(folder.resolve(Manifest.FILE), LinkOption.NOFOLLOW_LINKS)) {
             refusePart(folder);
             throw new InputException(
@@ -78,7 +80,7 @@ public final class FolderTexts {
     }
 
     /** Reads a directory, which need not be a folder of Revtree yet, or exist. */
-    static FolderTexts readAny(Path folder, FolderListener listener) {
+    static FolderTexts readAny(Path folder, InputListener listener) {
         FolderTexts read = new FolderTexts(folder.toString());
         if (Files.exists(folder)) {
             read.readDirectory(folder, "", listener.counter("read"));
@@ -167,8 +169,8 @@ public final class FolderTexts {
     }
 
     /** Returns the errors that were met on the disk, in a list to which more can be added. */
-    FolderFaults faults() {
-        FolderFaults copy = new FolderFaults();
+    InputFaults faults() {
+        InputFaults copy = new InputFaults();
         copy.addAll(faults);
         return copy;
     }

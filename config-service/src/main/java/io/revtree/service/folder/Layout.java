@@ -6,6 +6,7 @@ import io.revtree.FilePatterns;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFaults;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ final class Layout {
     }
 
     /** Returns the files by the paths of their nodes. A file without a node, or with that of another file, is an error. */
-    Map<String, NodeFile> filesOf(Collection<String> names, FolderTexts folder, FolderFaults faults) {
+    Map<String, NodeFile> filesOf(Collection<String> names, FolderTexts folder, InputFaults faults) {
         Map<String, NodeFile> files = new LinkedHashMap<>();
         for (String name : names) {
             if (name.equals(Manifest.FILE)) {

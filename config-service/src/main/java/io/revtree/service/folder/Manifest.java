@@ -10,6 +10,7 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.json.ValuePositions;
+import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.Json;
 import io.revtree.service.yaml.YamlText;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ public record Manifest(
             "# The nodes that match these patterns have files in this folder. See: revtree plan --help\n";
 
     /** Reads a manifest, and returns null after adding its errors. */
-    static @Nullable Manifest parse(String text, String file, FolderFaults faults) {
+    static @Nullable Manifest parse(String text, String file, InputFaults faults) {
         YamlText yaml = new YamlText(text);
         JsonObject members;
         try {

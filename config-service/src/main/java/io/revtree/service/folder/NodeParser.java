@@ -20,6 +20,7 @@ import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.folder.Layout.NodeFile;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Format;
+import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.Json;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.ParsedValue;
@@ -55,13 +56,13 @@ final class NodeParser {
 
     /** Returns the node of a file, and adds the file's errors; null if it cannot be read as a node. */
     @Nullable
-    Message parse(NodeFile file, FolderFaults faults) {
+    Message parse(NodeFile file, InputFaults faults) {
         return parse(file, source(file), faults);
     }
 
     /** Returns the node that a file would have with another text, and adds that text's errors. */
     @Nullable
-    Message parse(NodeFile file, JsonSource source, FolderFaults faults) {
+    Message parse(NodeFile file, JsonSource source, InputFaults faults) {
         String shown = folder.shown(file.name());
         try {
             JsonSource text = completed(file, source);
@@ -168,10 +169,10 @@ final class NodeParser {
 
         private final NodeFile file;
         private final Message node;
-        private final FolderFaults faults;
+        private final InputFaults faults;
         private final SourceMap lines;
 
-        Checks(NodeFile file, JsonSource text, Message node, FolderFaults faults) {
+        Checks(NodeFile file, JsonSource text, Message node, InputFaults faults) {
             this.file = file;
             this.node = node;
             this.faults = faults;

@@ -8,6 +8,8 @@ import io.revtree.Schema;
 import io.revtree.internal.bridge.OlderMessages;
 import io.revtree.service.TreeState;
 import io.revtree.service.folder.Layout.NodeFile;
+import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ final class OlderFiles {
     private final Schema schema;
     private final Supplier<List<String>> origins;
     private final Function<String, TreeState> states;
-    private final FolderListener listener;
+    private final InputListener listener;
     private final SortedSet<String> edited = new TreeSet<>();
     private @Nullable List<Version> versions;
     private boolean hasRead;
@@ -43,7 +45,7 @@ final class OlderFiles {
             Schema schema,
             Supplier<List<String>> origins,
             Function<String, TreeState> states,
-            FolderListener listener) {
+            InputListener listener) {
         this.folder = folder;
         this.manifest = manifest;
         this.schema = schema;
@@ -57,7 +59,7 @@ final class OlderFiles {
         Descriptor type = file.level().declared.type();
         for (Version version : versions()) {
             Message node = version.layout.covers(file.name())
-                    ? version.parser.parse(version.layout.file(file.name()), new FolderFaults())
+                    ? version.parser.parse(version.layout.file(file.name()), new InputFaults())
                     : null;
             if (node != null) {
                 hasRead = true;

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.TreeState;
+import io.revtree.service.text.InputListener;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +22,14 @@ final class TreeFiles {
     private final Runnable counter;
     private final Map<ConfigPath, Message> files = new LinkedHashMap<>();
 
-    private TreeFiles(TreeState state, Layout layout, FolderListener listener) {
+    private TreeFiles(TreeState state, Layout layout, InputListener listener) {
         this.state = state;
         this.layout = layout;
         this.counter = listener.counter("read from the tree");
     }
 
     /** Returns the message of each file by the path of its node. */
-    static Map<ConfigPath, Message> read(TreeState state, Layout layout, FolderListener listener) {
+    static Map<ConfigPath, Message> read(TreeState state, Layout layout, InputListener listener) {
         TreeFiles reader = new TreeFiles(state, layout, listener);
         reader.fetch(layout.root, ConfigPath.ROOT);
         return reader.files;

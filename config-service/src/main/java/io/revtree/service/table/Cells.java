@@ -39,7 +39,7 @@ public final class Cells {
             Pattern.compile("(?s)'++(?:" + FORMULA + "|" + MANGLED + "|" + NUMBER + "|TRUE|FALSE)");
 
     /** A number whose separator marks either thousands or decimals. */
-    private static final Pattern IS_AMBIGUOUS = Pattern.compile("[-+]?[1-9]\\d{0,2}[.,]\\d{3}");
+    private static final Pattern IS_AMBIGUOUS = Pattern.compile("[-+−]?[1-9]\\d{0,2}[.,]\\d{3}");
 
     /** The digits of a number that a spreadsheet keeps. */
     private static final MathContext KEPT_DIGITS = new MathContext(15, RoundingMode.DOWN);
@@ -144,7 +144,8 @@ public final class Cells {
     private static String canonical(String text, FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case INT, LONG, FLOAT, DOUBLE ->
-                text.indexOf(',') == text.lastIndexOf(',') && !text.contains(".") ? text.replace(',', '.') : text;
+                (text.indexOf(',') == text.lastIndexOf(',') && !text.contains(".") ? text.replace(',', '.') : text)
+                        .replace('−', '-');
             case BOOLEAN ->
                 switch (text.toLowerCase(Locale.ROOT)) {
                     case "true", "yes", "1" -> "true";

@@ -15,10 +15,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +118,28 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
             notes.add(name + ": row " + header.number + " has the headings; the rows above it are skipped");
         }
         return new CsvTable(header, rows.subList(dialect.header + 1, rows.size()), notes);
+    }
+
+    /** Returns this table with nothing in the columns of some headings. */
+    CsvTable without(List<String> headings) {
+        Set<Integer> skipped = IntStream.range(0, header.width())
+                .filter(i -> headings.stream().anyMatch(header.cell(i)::equalsIgnoreCase))
+                .boxed()
+                .collect(Collectors.toSet());
+        UnaryOperator<Row> emptied = row -> new Row(
+                row.number,
+                IntStream.range(0, row.width())
+                        .mapToObj(i -> skipped.contains(i) ? "" : row.cell(i))
+                        .toList());
+        return skipped.isEmpty()
+                ? this
+                : new CsvTable(
+                        emptied.apply(header),
+                        rows.stream()
+                                .map(emptied)
+                                .filter(row -> row.width() > 0)
+                                .toList(),
+                        notes);
     }
 
     private static String decoded(byte[] bytes, String name, @Nullable Charset given, List<String> notes) {

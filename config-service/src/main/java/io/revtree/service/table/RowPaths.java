@@ -24,6 +24,8 @@ final class RowPaths {
 
     private static final Pattern LEADING_ZEROS = Pattern.compile("(?<=^|,)0+(?=\\d+(?:,|$))");
 
+    private static final Pattern TOTAL = Pattern.compile("(Grand )?Total:?|TOTAL");
+
     private final TreeState state;
     private final TypedPath place;
     private final PathDeclaration declared;
@@ -135,6 +137,10 @@ final class RowPaths {
         if (pathColumn >= 0 && !container.keyOf(node, 0, path.toString()).equals(given)) {
             throw RequestException.unfit(String.join(" and ", container.keyFields()) + " must have the key of " + path
                     + "; only mv renames a node");
+        }
+        if (isNew && pathColumn < 0 && TOTAL.matcher(given).matches()) {
+            throw RequestException.unfit(
+                    given + " looks like a row of sums; remove it, or add the node by itself first");
         }
         Map<String, String> unnamed = isNew ? others.computeIfAbsent(path.above(), this::withoutRows) : Map.of();
         String near = unnamed.isEmpty() ? null : unnamed.get(folded(given));

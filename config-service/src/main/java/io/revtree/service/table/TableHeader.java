@@ -57,6 +57,11 @@ final class TableHeader {
         columns.add(column);
     }
 
+    /** Returns whether a heading does not fit. */
+    boolean hasRefused() {
+        return !refused.isEmpty();
+    }
+
     /** Returns the position of the column with the paths; -1 if there is none. */
     int pathColumn() {
         return pathColumn;

@@ -12,19 +12,18 @@ import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
-import io.revtree.service.folder.FolderFaults;
-import io.revtree.service.folder.FolderListener;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
 import io.revtree.service.table.CsvTable.Row;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.InputFaults;
+import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.Assignments;
 import io.revtree.service.value.MaskedValues;
 import io.revtree.service.value.SourceLocation;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class TableImport {
     private final String name;
     private final TreeState state;
     private final Schema schema;
-    private final FolderFaults faults = new FolderFaults();
+    private final InputFaults faults = new InputFaults();
     private final Descriptor type;
     private final CsvTable table;
     private final TableHeader header;
@@ -62,19 +61,18 @@ public final class TableImport {
     /**
      * Reads a table and its header.
      *
-     * @param name the name of the file in errors
-     * @param charset its encoding; null to find that out
      * @param path the container of the rows, or any place above them if they have paths
      * @throws InputException if the file is not a table for that place
      */
-    public TableImport(byte[] bytes, String name, @Nullable Charset charset, TreeState state, String path) {
-        this.name = name;
+    public TableImport(TableFile file, TreeState state, String path) {
+        this.name = file.name();
         this.state = state;
         this.schema = state.schema();
         TypedPath place = state.place(path);
         List<Descriptor> types = schema.typesOf(place.path().with("**").toString());
         Predicate<String> isHeading = TableColumn.headingsOf(types);
-        this.table = CsvTable.read(bytes, name, charset, isHeading);
+        this.table = CsvTable.read(file.bytes().toByteArray(), name, file.charset(), isHeading)
+                .without(file.skipped());
         Row top = table.header();
         if (top.cells().stream().noneMatch(isHeading)) { // the row is not quoted, since it may have secrets
             throw new InputException(name + " has no row of headings; put the names of fields of "
@@ -100,7 +98,7 @@ public final class TableImport {
      * @param listener hears of the number of rows that were read, and of the errors
      * @throws InputException if the table has errors
      */
-    public List<Edit> edits(FolderListener listener) {
+    public List<Edit> edits(InputListener listener) {
         IntConsumer progress = listener.steps().apply("read");
         RowPaths named = paths;
         List<TypedPath> nodes = new ArrayList<>();
@@ -120,7 +118,10 @@ public final class TableImport {
                 progress.accept(i + 1);
             }
         }
-        faults.refuse(name, listener, "; nothing was committed");
+        faults.refuse(
+                name,
+                listener,
+                "; nothing was committed" + (header.hasRefused() ? "; --skip HEADING leaves a column out" : ""));
         return edits;
     }
 

@@ -15,6 +15,7 @@ import com.google.protobuf.TextFormat;
 import io.revtree.Schema;
 import io.revtree.service.folder.Layout.NodeFile;
 import io.revtree.service.text.Format;
+import io.revtree.service.text.InputFaults;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ class FileEditorTest {
     }
 
     private static Message node(NodeFile file, String text) {
-        Message node = PARSER.parse(file, Format.ofFile(file.name()).source(text), new FolderFaults());
+        Message node = PARSER.parse(file, Format.ofFile(file.name()).source(text), new InputFaults());
         return file.level().declared.sorted(Objects.requireNonNull(node, text));
     }
 

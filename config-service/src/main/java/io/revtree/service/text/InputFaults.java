@@ -1,13 +1,11 @@
-package io.revtree.service.folder;
+package io.revtree.service.text;
 
 import io.revtree.internal.proto.json.InvalidJsonException;
-import io.revtree.service.text.InputException;
-import io.revtree.service.text.Text;
 import java.util.Comparator;
 import java.util.TreeSet;
 
-/** The errors in the files of a folder, which are told together. The first thousand are kept. Thread-safe. */
-public final class FolderFaults {
+/** The errors in the files of a folder or the rows of a table, which are told together. The first thousand are kept. Thread-safe. */
+public final class InputFaults {
 
     private static final int SHOWN_MAX = 1_000;
     private static final int PROBLEM_LENGTH_MAX = 1_000;
@@ -44,22 +42,22 @@ public final class FolderFaults {
         }
     }
 
-    synchronized boolean isEmpty() {
+    public synchronized boolean isEmpty() {
         return count == 0;
     }
 
-    synchronized void addAll(FolderFaults others) {
+    public synchronized void addAll(InputFaults others) {
         others.first.forEach(fault -> add(fault.file, fault.line, fault.column, fault.problem));
         count += others.count - others.first.size();
     }
 
     /** Reports the errors and throws, if there are any. */
-    public synchronized void refuse(String folder, FolderListener listener, String remedy) {
+    public synchronized void refuse(String input, InputListener listener, String remedy) {
         if (count == 0) {
             return;
         }
         listener.errors().accept(first.stream().map(Fault::toString).toList());
-        throw new InputException(folder + " has " + Text.count(count, "error", "errors")
+        throw new InputException(input + " has " + Text.count(count, "error", "errors")
                 + (count > SHOWN_MAX ? ", of which the first " + SHOWN_MAX + " are shown" : "") + remedy);
     }
 }
