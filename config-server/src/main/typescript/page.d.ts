@@ -50,6 +50,33 @@ interface Seen {
   tags: Tags | null;
 }
 
+/** The nodes of a table: the children of a container, or the matches of a search. */
+interface TableSource {
+  pattern: string;
+  where: string[];
+  /** The path that all nodes are at or below. */
+  top: string;
+  container?: Place;
+  /** The number of the container's children. */
+  count?: number;
+  /** The revision that the URL names; empty for the newest state. */
+  at: string;
+  /** The commit that all requests read. */
+  rev: string;
+  /** Returns the URL of the view with the parameters of its table. */
+  href(parameters: Query): string;
+}
+
+/** The nodes of a table with the user's filter and order. */
+interface TableQuery extends TableSource {
+  branch: string;
+  /** The beginning of the keys. */
+  key: string;
+  status: string;
+  /** A column; with a minus before it, in descending order. */
+  sort: string;
+}
+
 /** The entity tags of a place: for its own fields, and with everything below it. */
 interface Tags {
   own: string | null;
@@ -77,6 +104,8 @@ interface PendingChange {
   action: string;
   /** Whether the change removes a node, so that the dialog warns and counts what goes with it. */
   isRemoval?: boolean;
+  /** Whether many nodes get the same edit, so that the dialog groups them. */
+  isBulk?: boolean;
   /** The suggested message of the commit. */
   message: string;
   /** The place that is changed, if the change is made from a state that the user has seen. */

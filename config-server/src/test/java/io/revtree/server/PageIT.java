@@ -298,7 +298,7 @@ class PageIT {
                 Browser browser = Browser.open(server)) {
             browser.go("/tree/devices");
             browser.find("input[name=key]").sendKeys("onu-07", Keys.ENTER);
-            browser.find("main a", "Show from the first");
+            browser.find("main a", "Clear the filter");
             assertThat(browser.all("tbody a"))
                     .hasSize(49)
                     .allMatch(key -> key.getText().startsWith("onu-07-"));

@@ -1,5 +1,6 @@
 package io.revtree.server;
 
+import java.util.List;
 import static io.revtree.server.ServedNetwork.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -256,6 +257,46 @@ class PageSecretsIT {
             browser.preview();
             browser.commit();
             assertThat(stored()).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void noOperatorSendsASecretFromTheSearchOrTheFilter() {
+        try (Browser browser = Browser.open(plant.server)) {
+            for (String operator : List.of("=", "!=", "<", " <= ", ">", ">=", " ~ ")) {
+                browser.go("/tree/routers");
+                browser.type(".top input", "password" + operator + "hush" + Keys.ENTER);
+                browser.find(".notice", "A secret cannot be searched");
+                browser.type("[name=where]", "site=Faro host_key" + operator + "hush" + Keys.ENTER);
+                browser.find("main output", "A secret cannot be searched");
+                browser.type("[name=where]", "tunnels[key" + operator + "hush].peer=a" + Keys.ENTER);
+                browser.awaitOtherText("main output", "A secret cannot be searched by its value: host_key is one, or has one. The value was not sent.");
+                assertNoSecretIn(browser);
+            }
+        }
+    }
+
+    @Test
+    void aSecretIsSetInATableWithoutBeingShown() {
+        JsonObject before = stored();
+        try (Browser browser = Browser.open(plant.server)) {
+            browser.go("/tree/routers");
+            browser.find(".rows input").click();
+            browser.find("main button", "Set a field").click();
+            browser.type("[name=field]", "tunnels[key=hush].key=hush");
+            browser.type("[name=field]", "tokens.new");
+            browser.find("dialog [type=password]");
+            browser.type("[name=field]", "password");
+            browser.type("dialog [type=password]", "hush" + Keys.ENTER);
+            browser.find("dialog .plan", "at least 8");
+            browser.press(Keys.ESCAPE);
+            browser.awaitGone(".plan");
+            browser.type("dialog [type=password]", "hush-for-all" + Keys.ENTER);
+            browser.find("dialog .plan .sealed");
+            assertNoSecretIn(browser);
+            browser.press(Keys.ENTER);
+            browser.awaitGone("dialog");
+            assertThat(stored().get("password")).isNotEqualTo(before.get("password"));
         }
     }
 }

@@ -8,6 +8,7 @@ const KEYS = [
   ['b', 'Switch the branch'],
   ['↓ ↑', 'Next or previous line'],
   ['→', 'Open it'],
+  ['Space', 'Select it, in a table'],
   ['←', 'One level up'],
   ['Alt ←', 'Back'],
   ['?', 'These keys'],
@@ -29,7 +30,7 @@ export function listenToKeys(page) {
       event.ctrlKey ||
       event.metaKey ||
       event.altKey ||
-      (event.target instanceof Element && event.target.closest('input, textarea, select, dialog'))
+      (event.target instanceof Element && event.target.closest('input:not(.rows *), textarea, select, dialog'))
     )
       return;
     if (press(page, event.key)) event.preventDefault();
@@ -63,6 +64,7 @@ function press(page, key) {
   if (key === 'ArrowDown' && index + 1 < items.length) items[index + 1].focus();
   else if (key === 'ArrowUp' && index > 0) items[index - 1].focus();
   else if (key === 'ArrowRight' && index >= 0) focused.click();
+  else if (key === ' ' && focused.matches('.rows .item')) element('.rows tr:focus-within input')?.click();
   else if (key === 'ArrowLeft' && places.route(url).startsWith('/tree')) {
     page.go(places.href(places.above(places.placeOf(url)), url.searchParams.get('at')));
   } else return false;

@@ -232,13 +232,13 @@ async function renewSession() {
 
 /** Draws a new state of the place. The focus stays on its link or button, whose element may now be another one. */
 function redraw() {
-  const focused = element('main a:focus, main button:focus');
+  const focused = element('main a:focus, main button:focus, .rows input:focus');
   /** @param {Element} one */
   const meaning = (one) => one.getAttribute('aria-label') ?? one.getAttribute('href') ?? one.textContent;
   const before = focused && meaning(focused);
   draw();
   if (!before || (focused.isConnected && meaning(focused) === before)) return;
-  const same = elements('main a, main button').find((one) => meaning(one) === before);
+  const same = elements('main a, main button, .rows input').find((one) => meaning(one) === before);
   refocus(same);
 }
 
@@ -369,7 +369,8 @@ let cameFrom = '';
 function leave(discards) {
   scrolls.set(entry, scrollY);
   isMenuOpen = false;
-  /** @type {HTMLDialogElement | null} */ (element('dialog[open]'))?.close();
+  for (const dialog of elements('dialog[open]:not(dialog ~ .session)'))
+    /** @type {HTMLDialogElement} */ (dialog).close();
   if (!shown || shown.isLeft) return;
   shown.isLeft = true;
   cameFrom = shown.url.pathname;

@@ -1,5 +1,6 @@
 // The violations that rules and checks have found in a change or in a state.
 import {html, nothing} from '../lit/lit-html.js';
+import {grouped} from '../data/grouped.js';
 import {withoutSealed} from '../data/sealed.js';
 import {number} from '../data/texts.js';
 import * as places from '../client/places.js';
@@ -10,21 +11,6 @@ import {changedFields, changes} from './changes.js';
  * @param {Violation} violation
  */
 export const topField = ({field = ''}) => field.split(/[.[]/)[0];
-
-/**
- * @template Key
- * @param {Violation[]} violations
- * @param {(violation: Violation) => Key} keyOf
- */
-export function grouped(violations, keyOf) {
-  /** @type {Map<Key, Violation[]>} */
-  const groups = new Map();
-  for (const one of violations) {
-    const key = keyOf(one);
-    if (!groups.get(key)?.push(one)) groups.set(key, [one]);
-  }
-  return groups;
-}
 
 /** @param {number} count */
 export const counted = (count) => (count === 1 ? 'a violation' : `${number(count)} violations`);

@@ -12,13 +12,13 @@ export const BRANCH = new URLSearchParams(location.search).get('branch') ?? '';
 
 /** The routes that do not depend on a branch. */
 const OF_ALL_BRANCHES =
-  /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback|rights|proposals)/;
+  /^\/v1\/(caller|login|branches|tags|divergence|reconcilers|commits\/|unconfirmed|deadline|confirm|rollback|rights|proposals|table)/;
 
 /** The header without which the server takes no write in a session. */
 const FROM_PAGE = {'Revtree-Page': '1'};
 
 /** The JSON path of a node in the body of a request. Only the rest means something to a user who has filled in a form. */
-const TO_NODE = /^\$(?:\.edits\[0\]\.value)?\.?/;
+const TO_NODE = /^\$(?:\.edits\[\d+\]\.value)?\.?/;
 
 /** Thrown for a response that is not a success, and for input that cannot be sent. */
 export class Problem extends Error {
@@ -79,12 +79,13 @@ function onBranch(url, method = 'GET') {
 /**
  * Returns the response to a request with its whole text. The connection can fail until the last byte has come.
  * @param {string} url
- * @param {RequestInit & {patienceMillis?: number}} request
+ * @param {RequestInit & {patienceMillis?: number, isFile?: boolean}} request
  */
-async function exchange(url, {patienceMillis, ...request}) {
+async function exchange(url, {patienceMillis, isFile, ...request}) {
   const signal = patienceMillis ? AbortSignal.timeout(patienceMillis) : null;
   try {
     const response = await fetch(ROOT + onBranch(url, request.method), {...request, signal});
+    if (isFile && response.ok) return {response, text: '', file: await response.blob()};
     return {response, text: await response.text()};
   } catch {
     throw new Problem(0, 'The server does not answer.');
@@ -162,6 +163,16 @@ export async function getText(url, parameters) {
   const exchanged = await inSession(withQuery(url, parameters), {});
   jsonOf(exchanged);
   return exchanged.text;
+}
+
+/**
+ * Returns the bytes of a response. As a text, they would lose their byte order mark.
+ * @type {(url: string, body: unknown) => Promise<Blob>}
+ */
+export async function postForFile(url, body) {
+  const headers = {...FROM_PAGE, 'Content-Type': 'application/json'};
+  const exchanged = await inSession(url, {method: 'POST', headers, body: toJson(body), isFile: true});
+  return exchanged.file ?? jsonOf(exchanged);
 }
 
 /**

@@ -86,7 +86,7 @@ export function heading(column, all) {
  * Returns the columns that these children have values in, with the values: the plain fields in the order of the schema,
  * and then the nested ones.
  * @param {Place} place
- * @param {ChildItem[]} items
+ * @param {FoundItem[]} items
  */
 export function candidates(place, items) {
   const plain = place.fields.filter(
@@ -107,8 +107,8 @@ export function candidates(place, items) {
 /**
  * Chooses the columns that tell the most about these children in the least room.
  * @param {Place} place
- * @param {ChildItem[]} items
- * @param {(item: ChildItem) => string} titleOf returns the text that a row begins with, which no column need repeat
+ * @param {FoundItem[]} items
+ * @param {(item: FoundItem) => string} titleOf returns the text that a row begins with, which no column need repeat
  */
 export function defaultColumns(place, items, titleOf) {
   const titles = items.map(titleOf);
@@ -155,13 +155,14 @@ const NUMBER = /^-?\d+(\.\d+)?(e[+-]?\d+)?$/;
 
 /**
  * Returns children in the order of a column: numbers by value, then texts, then those without a value.
- * @param {ChildItem[]} items
- * @param {string} column
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => unknown} cellOf
  * @param {boolean} isDescending
  */
-export function sorted(items, column, isDescending) {
+export function sorted(items, cellOf, isDescending) {
   const rows = items.map((item) => {
-    const value = valueAt(item.value, column) ?? '';
+    const value = cellOf(item) ?? '';
     const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
     return {item, text, rank: !text ? 2 : NUMBER.test(text) ? 0 : 1};
   });

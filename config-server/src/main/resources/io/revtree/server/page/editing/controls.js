@@ -1,10 +1,11 @@
 // The controls for values, which the form of a node and the editor of one value share.
 import {html, nothing, render} from '../lit/lit-html.js';
+import {grouped} from '../data/grouped.js';
 import {toJson} from '../data/json.js';
 import {asProblem} from '../client/api.js';
 import {element, elements, report, submitted} from '../widgets/dom.js';
 import {CONTROLS} from '../widgets/unsaved.js';
-import {grouped, linkAside, list, topField} from '../changes/violations.js';
+import {linkAside, list, topField} from '../changes/violations.js';
 import {offerKeys} from './offered-keys.js';
 import {SecretField, secretField} from './secret-field.js';
 import {YamlEditor} from './yaml-editor.js';

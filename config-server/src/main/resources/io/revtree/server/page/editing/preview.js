@@ -31,12 +31,14 @@ const undoneNote = (undone) =>
   </p>`;
 
 /**
- * Shows the result of a dry run. A rename is one card, unless there are violations to show at their nodes.
+ * Shows the result of a dry run. A rename or a bulk edit has a card for each group, unless there are violations to show at their nodes.
  * @param {Preview} result
+ * @param {boolean} [isBulk]
  */
-function planOf(result) {
+function planOf(result, isBulk) {
   const {summary, schema_changes, ...nodes} = result;
-  if (!summary?.moved || result.violation_count || summary.group_count > summary.groups.length)
+  const isGrouped = summary && (summary.moved || (isBulk && summary.group_count < result.change_count));
+  if (!isGrouped || result.violation_count || summary.group_count > summary.groups.length)
     return html`${effects(result)}${checkedChanges(result)}`;
   return html`${schemaChanges(schema_changes)}${effects(result)}${groupCards(summary.groups)}
     <details>
@@ -192,7 +194,7 @@ export async function preview(page, change) {
                   <h2>The change</h2>`
               : nothing
           }
-          ${result ? planOf(result) : html`<p class="empty panel">Choose above, and see it here.</p>`}
+          ${result ? planOf(result, change.isBulk) : html`<p class="empty panel">Choose above, and see it here.</p>`}
         </div>
         <div class="decision">
           <label>Message <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>

@@ -66,7 +66,7 @@ export function chooseColumns(candidates, shown, apply) {
         <ul class="bare">
           ${matching.slice(0, ROWS).map(row)}
         </ul>
-        ${matching.length ? nothing : html`<p class="empty">The children on this page have no such field.</p>`}
+        ${matching.length ? nothing : html`<p class="empty">The rows on this page have no such field.</p>`}
         ${matching.length > ROWS ? html`<p class="empty">There are more. Type a part of a name.</p>` : nothing}
       </div>
       <footer>

@@ -10,7 +10,7 @@ import {placeStatus} from '../workflows/targets.js';
 import * as edits from '../editing/edits.js';
 import {form} from '../editing/form.js';
 import {crumbs, past} from './heading.js';
-import {rows} from './rows.js';
+import {nodeTable} from './table.js';
 
 /**
  * @param {Page} page
@@ -35,6 +35,10 @@ export async function container(page, url, seen) {
     const made = await edits.add(page, seen, values);
     return made && places.href(made.changes.find((change) => change.kind === 'ADD')?.path ?? made.path);
   };
+  /** @param {Query} parameters */
+  const href = (parameters) => places.href(path, at, parameters);
+  const rev = seen.commit?.id ?? (at || head);
+  const source = {pattern: places.child(path, '*'), where: [], top: path, container: place, count, at, rev, href};
   return html`${crumbs(path, at)}
     <div class="head">
       <h1 tabindex="-1">${places.title(path)} <small>${number(count)}</small></h1>
@@ -45,7 +49,7 @@ export async function container(page, url, seen) {
     </div>
     ${past(page, seen)} ${protectionNote(seen)} ${awaitedProposals(page, seen)} ${status}
     ${isAdding ? await form(page, url, seen, {fields: addable, values: {}, submit: add}) : nothing}
-    ${count ? await rows(page, url, seen, count) : isAdding ? nothing : empty(seen, canAdd)}`;
+    ${count ? (await nodeTable(page, url, source)).content : isAdding ? nothing : empty(seen, canAdd)}`;
 }
 
 /**

@@ -1,15 +1,15 @@
 // Searches: for a path, for a key, for a text in all values, and by a pattern with conditions.
 import {html, nothing} from '../lit/lit-html.js';
+import {number} from '../data/texts.js';
 import {asProblem, get, newest, objectionTo, REFUSALS} from '../client/api.js';
 import * as places from '../client/places.js';
 import {problemLine} from '../widgets/dom.js';
-import {commitLink, text} from '../widgets/values.js';
+import {commitLink} from '../widgets/values.js';
 import {commitAt, state} from './heading.js';
 import {parseSearch, patternOf} from './search-text.js';
+import {nodeTable} from './table.js';
 import {textSearch} from './text-search.js';
 import {hints, lookUp, removals, topLists} from './top-lists.js';
-
-const FIELDS = 5;
 
 /**
  * A search as the URL has it.
@@ -23,7 +23,7 @@ const FIELDS = 5;
  */
 
 /** @type {ViewLoader} */
-export async function findView(_page, url) {
+export async function findView(page, url, isUpdate) {
   const given = url.searchParams.get('text') ?? '';
   const at = url.searchParams.get('at') ?? '';
   const [commit, lists] = await Promise.all([commitAt(at), topLists(at)]);
@@ -37,11 +37,16 @@ export async function findView(_page, url) {
   });
   if (!place && !where.length) return help('Search', nothing);
   try {
-    return where.length || /^\/.*\*/.test(place) ? await byPattern(url, question) : await byText(url, question);
+    return where.length || /^\/.*\*/.test(place)
+      ? await byPattern(page, url, question, isUpdate)
+      : await byText(url, question);
   } catch (caught) {
     const {status, message} = asProblem(caught);
     if (!REFUSALS.includes(status)) throw caught;
-    return help('This cannot be searched for', problemLine(message));
+    const remedy = /[<>~]/.test(given)
+      ? html`<p class="note">To find it as a text, put it in double quotes.</p>`
+      : nothing;
+    return help('This cannot be searched for', html`${problemLine(message)}${remedy}`);
   }
 }
 
@@ -113,67 +118,27 @@ async function byText(url, question) {
 }
 
 /**
- * @param {URL} url
- * @param {Question} question
- * @returns {ReturnType<ViewLoader>}
+ * Shows the matches as a table. A new search with only one goes to that node.
+ * @type {(page: Page, url: URL, question: Question, isUpdate: boolean) => ReturnType<ViewLoader>}
  */
-async function byPattern(url, question) {
-  const {given, place, where, at, lists} = question;
-  const after = url.searchParams.get('after') ?? '';
-  /** @type {Items<FoundItem>} */
-  const {items, next} = await get('/v1/find', {pattern: patternOf(place), where, at, after});
-  if (items.length === 1 && !next && !after) return {instead: places.href(items[0].path, at)};
-  const wanted = where.map((condition) => condition.split(/[.=[]/)[0]);
+async function byPattern(page, url, question, isUpdate) {
+  const {given, place, where, at, commit, lists} = question;
+  const pattern = patternOf(place);
+  const top = pattern.replace(/\/[^/]*\*.*/, '') || '/';
+  const rev = commit?.id ?? (at || (await newest()));
+  /** @param {Query} parameters */
+  const href = (parameters) => places.link('/find', {text: given, at, ...parameters});
+  const {content, rows, all, isNarrowed} = await nodeTable(page, url, {pattern, where, top, at, rev, href});
+  if (all?.length === 1 && !isNarrowed && !isUpdate) return {instead: places.href(all[0].path, at)};
+  const isEmpty = !rows.length && !isNarrowed;
+  const found = isNarrowed ? 'Search' : `Found ${all ? '' : 'more than '}${number((all ?? rows).length)}`;
   return {
     title: 'Search',
+    pattern: at ? '' : places.child(top, '**'),
+    commit: rev,
     content: html`<div class="head">
-        <h1 tabindex="-1">
-          ${items.length ? html`Found ${next ? 'more than ' : ''}${items.length}` : html`Nothing found for <bdi>${given}</bdi>`}
-        </h1>
+        <h1 tabindex="-1">${isEmpty ? 'Nothing found' : found} for <bdi>${given}</bdi></h1>
       </div>
-      ${stateNote(question)}
-      ${
-        items.length
-          ? html`<div class="panel">
-              <table class="rows found">
-                <tbody>
-                  ${items.map(
-                    (item) =>
-                      html`<tr>
-                        <th scope="row">
-                          <a class="item" href=${places.href(item.path, at)}><bdi>${item.path}</bdi></a>
-                        </th>
-                        <td>${summary(item, wanted)}</td>
-                      </tr>`,
-                  )}
-                </tbody>
-              </table>
-            </div>`
-          : nothing
-      }
-      ${
-        next
-          ? html`<p class="pager">
-              <a class="button" href=${places.link('/find', {text: given, at, after: items.at(-1)?.path})}>More</a>
-            </p>`
-          : nothing
-      }
-      ${await hints(lists, at)}`,
+      ${stateNote(question)} ${isEmpty ? nothing : content} ${await hints(lists, at)}`,
   };
-}
-
-/**
- * Shows a few values of a node, first those that were searched for.
- * @param {FoundItem} item
- * @param {string[]} wanted
- */
-function summary(item, wanted) {
-  const key = places.title(item.path);
-  const plain = Object.keys(item.value).filter(
-    (name) => wanted.includes(name) || (typeof item.value[name] !== 'object' && text(item.value[name]) !== key),
-  );
-  const names = [...wanted.filter((name) => plain.includes(name)), ...plain.filter((name) => !wanted.includes(name))];
-  return names
-    .slice(0, FIELDS)
-    .map((name) => html`<span class="pair"><span>${name}</span> ${text(item.value[name])}</span> `);
 }

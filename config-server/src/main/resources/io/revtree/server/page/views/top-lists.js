@@ -82,6 +82,7 @@ export async function hints(lists, at) {
       [`"${key}"`, 'a key as a text, so also the nodes that refer to it'],
       [places.child(path, items[0].key), 'this place'],
       [`${path}/* ${field}=${value}`, 'those with exactly this value'],
+      [`${path}/* ${field}!=${value}`, 'the others; also <, <=, >, >=, and ~ for a regular expression'],
       [`${path}/* ${field}=null`, 'those without the field'],
     );
     break;

@@ -12,7 +12,7 @@ import {stateAt} from '../client/states.js';
 import {commitLink} from '../widgets/values.js';
 import {pairsOf, steps} from '../changes/steps.js';
 import {awaitedProposals} from '../workflows/awaited.js';
-import {childMarks, followChildren} from '../workflows/marks.js';
+import {childMarks, followMarks} from '../workflows/marks.js';
 import {protectionNote} from '../workflows/protection.js';
 import {placeStatus} from '../workflows/targets.js';
 import * as edits from '../editing/edits.js';
@@ -77,11 +77,7 @@ async function node(page, url, seen, isUpdate) {
   const [pairs, status, marks] = await Promise.all([
     pairsOf(place, log.commits),
     placeStatus(page, seen),
-    followChildren(
-      page,
-      seen,
-      filled.map((child) => child.name),
-    ),
+    at ? null : followMarks(page, path, filled.map(pathOf)),
   ]);
 
   const isShifted = commit && (await hasShifted(place, commit.id, head));

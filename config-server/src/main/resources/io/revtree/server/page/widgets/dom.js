@@ -92,3 +92,10 @@ export function holdOpen(dialog, isHeld) {
     {signal: closed.signal},
   );
 }
+
+/** @type {(name: string, content: Blob) => void} */
+export function saveFile(name, content) {
+  const href = URL.createObjectURL(content);
+  Object.assign(document.createElement('a'), {href, download: name}).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000); // a browser may ask its user first
+}

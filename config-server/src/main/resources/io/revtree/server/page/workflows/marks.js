@@ -1,5 +1,6 @@
 // The marks of reconcilers: a word and a shape for the state of a target, for the targets below a place, and for a commit.
 import {html, nothing} from '../lit/lit-html.js';
+import {grouped} from '../data/grouped.js';
 import {number, withoutColours} from '../data/texts.js';
 import {get, ifFound, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
@@ -79,20 +80,50 @@ export async function readMarks(branch, path, children) {
 }
 
 /**
- * Follows the marks of the children of a place; returns null for an earlier state, and if they have none.
+ * Reads the marks of some places. A place inside a target has no status of its own.
+ * @param {string} branch
+ * @param {string[]} paths
+ */
+export async function readOwnMarks(branch, paths) {
+  // Each parent costs a request, which is saved for places deeper than all targets, once the reconcilers are known.
+  const depths = reconcilersOf(branch).map(({pattern = '/**'}) =>
+    pattern.includes('**') ? Infinity : places.segments(pattern).length,
+  );
+  const depthMax = depths.length ? Math.max(...depths) : Infinity;
+  const asked = paths.filter((path) => path !== '/' && places.segments(path).length <= depthMax);
+  const reads = [...grouped(asked, places.above)].map(async ([parent, children]) => {
+    const marks = await readMarks(
+      branch,
+      parent,
+      children.flatMap((path) => places.segments(path).slice(-1)),
+    );
+    return marks.filter((one) => one.path !== parent && (one.target ?? one.path) === one.path);
+  });
+  return (await Promise.all(reads)).flat();
+}
+
+/**
+ * The statuses that a table filters and sorts by, the most urgent first. Each has its test of the marks of one place.
+ * @type {Map<string, (marks: Mark[]) => boolean>}
+ */
+export const STATUSES = new Map([
+  ['failing', (marks) => marks.some(({failing}) => failing)],
+  ['drifted', (marks) => marks.some(({drifted}) => drifted)],
+  ['due', (marks) => marks.some(({due, failing}) => due > failing)],
+  ['not applied', (marks) => marks.some(({due, drifted}) => due || drifted)],
+  ['applied', (marks) => marks.every(({due, drifted, exact}) => exact && !due && !drifted)],
+]);
+
+/**
+ * Follows the marks of some places; returns null if they have none.
  * @param {Page} page
- * @param {Seen} seen
- * @param {string[]} children their segments
+ * @param {string} name the path or the pattern that the places belong to
+ * @param {string[]} paths
  * @returns {Promise<MarksFeed>}
  */
-export async function followChildren({branch}, {place: {path}, at}, children) {
-  if (at || !children.length) return null;
-  // A child inside a target has no status of its own.
-  const read = async () =>
-    (await readMarks(branch, path, children)).filter(
-      (one) => one.path !== path && (one.target ?? one.path) === one.path,
-    );
-  const feed = await follow(branch, `children ${path}`, read);
+export async function followMarks({branch}, name, paths) {
+  if (!paths.length) return null;
+  const feed = await follow(branch, `children ${name}`, () => readOwnMarks(branch, paths));
   return feed?.data?.length === 0 ? null : feed;
 }
 
