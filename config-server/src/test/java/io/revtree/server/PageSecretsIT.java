@@ -1,6 +1,5 @@
 package io.revtree.server;
 
-import java.util.List;
 import static io.revtree.server.ServedNetwork.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +21,7 @@ import io.revtree.server.http.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -270,7 +270,9 @@ class PageSecretsIT {
                 browser.type("[name=where]", "site=Faro host_key" + operator + "hush" + Keys.ENTER);
                 browser.find("main output", "A secret cannot be searched");
                 browser.type("[name=where]", "tunnels[key" + operator + "hush].peer=a" + Keys.ENTER);
-                browser.awaitOtherText("main output", "A secret cannot be searched by its value: host_key is one, or has one. The value was not sent.");
+                browser.awaitOtherText(
+                        "main output",
+                        "A secret cannot be searched by its value: host_key is one, or has one. The value was not sent.");
                 assertNoSecretIn(browser);
             }
         }

@@ -1,37 +1,26 @@
 package io.revtree.server;
 
-import io.revtree.examples.access.Note;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.revtree.Commit;
-import io.revtree.CommitOptions;
-import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
-import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
-import io.revtree.examples.access.Port;
-import io.revtree.reconciler.PermanentFailure;
+import io.revtree.examples.access.Note;
 import io.revtree.reconciler.Reconciler;
-import io.revtree.reconciler.Target;
-import io.revtree.reconciler.WaveCheck;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Protection;
-import io.revtree.status.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** The table of lists and searches: its filter, its selection, one commit for many nodes, and its download. */
 class PageTableIT {
 
@@ -42,10 +31,16 @@ class PageTableIT {
     private static ServedNetwork fleet(int size) {
         Network.Builder tree = Network.newBuilder().setName("a>b");
         for (int i = 0; i < size; i++) {
-            tree.addDevices(Device.newBuilder().setId(String.format(Locale.ROOT, "d-%05d", i)).setVlan(i % 4000 + 1)
-                    .setModel(i % 5 == 0 ? "spine" : "leaf").putLabels("site", "Tromsø"));
+            tree.addDevices(Device.newBuilder()
+                    .setId(String.format(Locale.ROOT, "d-%05d", i))
+                    .setVlan(i % 4000 + 1)
+                    .setModel(i % 5 == 0 ? "spine" : "leaf")
+                    .putLabels("site", "Tromsø"));
         }
-        return new ServedNetwork(ServedNetwork.memory(), store -> ConfigRoot.create(store, tree.build()), builder -> builder.withoutLogin("anna"));
+        return new ServedNetwork(
+                ServedNetwork.memory(),
+                store -> ConfigRoot.create(store, tree.build()),
+                builder -> builder.withoutLogin("anna"));
     }
 
     private static Device device(ServedNetwork network, int number) {
@@ -84,7 +79,8 @@ class PageTableIT {
 
     @Test
     void thirtyDevicesAreChangedInOneCommit() throws IOException {
-        try (ServedNetwork network = fleet(150); Browser browser = Browser.open(network.server)) {
+        try (ServedNetwork network = fleet(150);
+                Browser browser = Browser.open(network.server)) {
             Commit before = network.root.head().commit();
             browser.go("/tree/devices");
             browser.type(WHERE, "model = spine" + Keys.ENTER);
@@ -108,7 +104,8 @@ class PageTableIT {
 
     @Test
     void aSelectionOutlastsPagesAndLiveUpdatesAndLosesOnlyRemovedNodes() {
-        try (ServedNetwork network = fleet(150); Browser browser = Browser.open(network.server)) {
+        try (ServedNetwork network = fleet(150);
+                Browser browser = Browser.open(network.server)) {
             browser.go("/find?text=model=leaf");
             tick(browser, "/devices/d-00001");
             browser.press(Keys.TAB, Keys.DOWN, Keys.SPACE);
@@ -123,7 +120,9 @@ class PageTableIT {
             browser.press(Keys.ENTER);
             browser.find(PREVIEW, "Clear vlan of 119 nodes");
             save(browser);
-            assertThat(List.of(device(network, 0), device(network, 2), device(network, 149))).extracting(Device::getVlan).containsExactly(1, 0, 0);
+            assertThat(List.of(device(network, 0), device(network, 2), device(network, 149)))
+                    .extracting(Device::getVlan)
+                    .containsExactly(1, 0, 0);
 
             tick(browser, "this page");
             browser.type("[name=key]", "d-0014" + Keys.ENTER);
@@ -134,21 +133,23 @@ class PageTableIT {
 
     @Test
     void aSelectedPositionDoesNotPassToAnotherChild() {
-        try (ServedNetwork network = fleet(0); Browser browser = Browser.open(network.server)) {
+        try (ServedNetwork network = fleet(0);
+                Browser browser = Browser.open(network.server)) {
             for (String text : List.of("first", "second")) {
-network.root.add("/notes", Note.newBuilder().setText(text).build());
-}
-browser.go("/tree/notes");
-tick(browser, "0");
-network.root.remove("/notes/0");
-browser.find("tbody tr:first-child", "second");
-assertThat(browser.all(".rows :checked")).isEmpty();
+                network.root.add("/notes", Note.newBuilder().setText(text).build());
+            }
+            browser.go("/tree/notes");
+            tick(browser, "0");
+            network.root.remove("/notes/0");
+            browser.find("tbody tr:first-child", "second");
+            assertThat(browser.all(".rows :checked")).isEmpty();
         }
     }
 
     @Test
     void theInputOutlastsARefusalAndAnotherUsersChangeIsAConflict() {
-        try (ServedNetwork network = fleet(3); Browser browser = Browser.open(network.server)) {
+        try (ServedNetwork network = fleet(3);
+                Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices");
             tick(browser, "this page");
             chooseField(browser, "vlan");
@@ -157,18 +158,23 @@ assertThat(browser.all(".rows :checked")).isEmpty();
             browser.type("#new-value", "50" + Keys.ENTER);
             browser.find(PREVIEW + "button", "Cancel").click();
             browser.awaitGone(PREVIEW);
-            assertThat(network.patch("/v1/tree/devices/d-00001", "{\"vlan\": 44}").statusCode()).isEqualTo(200);
+            assertThat(network.patch("/v1/tree/devices/d-00001", "{\"vlan\": 44}")
+                            .statusCode())
+                    .isEqualTo(200);
             browser.press(Keys.ENTER);
             browser.find("dialog .conflict label", "the other change").click();
             save(browser);
-            assertThat(List.of(device(network, 0), device(network, 1), device(network, 2))).extracting(Device::getVlan).containsExactly(50, 44, 50);
+            assertThat(List.of(device(network, 0), device(network, 1), device(network, 2)))
+                    .extracting(Device::getVlan)
+                    .containsExactly(50, 44, 50);
         }
     }
 
     @Test
     void onlyAWriterSetsAFieldInThePresentAndAProtectedOneIsProposed(@TempDir Path folder) throws IOException {
         try (GuardedNetwork network = new GuardedNetwork(folder)) {
-            network.enforce(Map.of("anna", List.of(Grant.writing("/**")), "rita", List.of(Grant.reading("/devices/**"))),
+            network.enforce(
+                    Map.of("anna", List.of(Grant.writing("/**")), "rita", List.of(Grant.reading("/devices/**"))),
                     new Protection("main", List.of("/devices/**"), 1));
             try (Browser rita = network.logIn("rita", Role.WRITE, "/find?text=vendor=null")) {
                 tick(rita, "this page");
@@ -190,7 +196,8 @@ assertThat(browser.all(".rows :checked")).isEmpty();
     }
 
     @Test
-    void theStatusFiltersAndSortsAllPages() {
+    @SuppressWarnings("try") // the reconciler only has to run
+    void theStatusFiltersAndSortsAllPagesAndAnEditHasReachAndDeadline() {
         try (ServedNetwork network = fleet(230);
                 Reconciler unused = Reconciler.builder(network.root, "push", "/devices/*", Device.class)
                         .backoff(Duration.ofHours(1), Duration.ofHours(1))
@@ -210,14 +217,25 @@ assertThat(browser.all(".rows :checked")).isEmpty();
             browser.go("/find?text=model=spine");
             browser.find("thead a", "Status").click();
             browser.find("tbody tr:first-child:has([href$='225']) .mark", "retrying");
+
+            tick(browser, "this page");
+            chooseField(browser, "vlan");
+            browser.press(Keys.TAB, "900", Keys.ENTER);
+            browser.find("dialog .effect", "46 targets");
+            browser.find("dialog option[value='10m']").click();
+            save(browser);
+            browser.find("button", "Confirm");
         }
     }
 
     @Test
     void aFilterThatReachesItsBoundSaysSoAndGoesOn() {
-        try (ServedNetwork network = fleet(10_001); Browser browser = Browser.open(network.server)) {
+        try (ServedNetwork network = fleet(10_001);
+                Browser browser = Browser.open(network.server)) {
             browser.go("/find?text=/devices/*&key=d-1");
-            assertThat(browser.find("main").getText()).contains("paused at /devices/d-09999").doesNotContain("Nothing", "No key", "No row");
+            assertThat(browser.find("main").getText())
+                    .contains("paused at /devices/d-09999")
+                    .doesNotContain("Nothing", "No key", "No row");
             browser.find("main a", "Search on").click();
             browser.find(".rows", "d-10000");
 
@@ -225,15 +243,40 @@ assertThat(browser.all(".rows :checked")).isEmpty();
             tick(browser, "this page");
             browser.find(".tools button", "Select all that match").click();
             browser.find(".notice", "too many nodes");
+
+            browser.go("/tree/devices?key=d-0");
+            tick(browser, "this page");
+            browser.find(".tools button", "Select all that match").click();
+            browser.find(".tools", "10,000 selected");
+            chooseField(browser, "model");
+            browser.press(Keys.TAB, "edge", Keys.ENTER);
+            save(browser);
+            assertThat(device(network, 9_999).getModel()).isEqualTo("edge");
         }
     }
 
     @Test
     void searchAndFilterKnowAllOperatorsAndQuotesKeepAText() {
-        try (ServedNetwork network = fleet(10); Browser browser = Browser.open(network.server)) {
+        try (ServedNetwork network = fleet(10);
+                Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices");
-            Map.of("vlan>7", 3, "vlan >= 7", 4, "vlan <3", 2, "'/devices/*' 'vlan<=3'", 3, "/devices/* model != spine", 8,
-                    "model ~ ^sp", 2, "model = leaf vlan > 2 vlan<5", 2, "labels[\"site\"] ~ \"oms\"", 10)
+            Map.of(
+                            "vlan>7",
+                            3,
+                            "vlan >= 7",
+                            4,
+                            "vlan <3",
+                            2,
+                            "'/devices/*' 'vlan<=3'",
+                            3,
+                            "/devices/* model != spine",
+                            8,
+                            "model ~ ^sp",
+                            2,
+                            "model = leaf vlan > 2 vlan<5",
+                            2,
+                            "labels[\"site\"] ~ \"oms\"",
+                            10)
                     .forEach((text, count) -> {
                         browser.type(".top input", text + Keys.ENTER);
                         browser.find("h1", "Found " + count + " for " + text);
@@ -254,7 +297,8 @@ assertThat(browser.all(".rows :checked")).isEmpty();
 
     @Test
     void aDownloadHasTheColumnsAndOrderOfAllMatchesOrOfTheSelection() {
-        try (ServedNetwork network = fleet(150); Browser browser = Browser.open(network.server)) {
+        try (ServedNetwork network = fleet(150);
+                Browser browser = Browser.open(network.server)) {
             browser.go("/tree/devices?where=model=leaf&column=labels/site");
             assertThat(download(browser)).hasSize(121).startsWith("id,labels.site", "d-00001,Tromsø");
             browser.go("/tree/devices?key=d-0014&column=vlan&sort=-vlan&branch=main");

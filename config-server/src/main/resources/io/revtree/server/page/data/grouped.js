@@ -14,4 +14,3 @@ export function grouped(items, keyOf) {
   }
   return groups;
 }
-

@@ -37,7 +37,7 @@ const undoneNote = (undone) =>
  */
 function planOf(result, isBulk) {
   const {summary, schema_changes, ...nodes} = result;
-  const isGrouped = summary && (summary.moved || (isBulk && summary.group_count < result.change_count));
+  const isGrouped = summary && (summary.moved || (isBulk && 2 * summary.group_count <= result.change_count));
   if (!isGrouped || result.violation_count || summary.group_count > summary.groups.length)
     return html`${effects(result)}${checkedChanges(result)}`;
   return html`${schemaChanges(schema_changes)}${effects(result)}${groupCards(summary.groups)}
@@ -218,6 +218,7 @@ export async function preview(page, change) {
   draw();
   holdOpen(dialog, () => !!saving);
   dialog.showModal();
+  dialog.scrollTop = 0; // the browser scrolls to the first control, which can lie far below the reach
   messageField().focus({preventScroll: true});
   messageField().select();
   await new Promise((resolve) => {

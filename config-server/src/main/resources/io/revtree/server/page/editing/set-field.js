@@ -78,7 +78,7 @@ export async function setField(page, {paths, base, offered}, committed) {
       >
       <output id="field-problem" role="alert"></output>
       <footer>
-        <span>${field && !plain(field).secret ? 'No value clears the field.' : nothing}</span>
+        <span>${field && !plain(field).secret ? 'An empty value clears the field.' : nothing}</span>
         ${isWaiting ? html`<b role="status">Checking …</b>` : html`<button type="button" @click=${() => dialog.close()}>Cancel</button>`}
         <button class="main">Preview</button>
       </footer>

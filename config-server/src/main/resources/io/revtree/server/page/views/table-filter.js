@@ -33,7 +33,7 @@ export function filterForm({pattern, rev, key, status}, {where, hasKeys, hasStat
   >
     ${hasKeys ? html`<label>Key begins with <input name="key" .value=${key} dir="auto" /></label>` : nothing}
     <label class="wide"
-      >Conditions <input name="where" .value=${where} spellcheck="false" placeholder="field=value, also != < <= > >= ~"
+      >Conditions <input name="where" .value=${where} spellcheck="false" placeholder="field=value; also != < > ~"
     /></label>
     ${
       hasStatus

@@ -3,7 +3,7 @@ import {sorted, valueAt} from '../data/columns.js';
 import {number} from '../data/texts.js';
 import {get, Problem} from '../client/api.js';
 import * as places from '../client/places.js';
-import {readOwnMarks, STATUSES} from '../workflows/marks.js';
+import {markable, readOwnMarks, STATUSES} from '../workflows/marks.js';
 
 export const ROWS = 100;
 export const SORTED_MAX = 2000;
@@ -49,12 +49,12 @@ async function scan(query, wanted, after = '') {
   do {
     const {items, next} = await readNodes(query, rest, limit);
     const named = items.filter(({path}) => places.title(path).startsWith(prefix));
-    const paths = needsMarks ? named.map(({path}) => path) : [];
+    const paths = markable(branch, needsMarks ? named.map(({path}) => path) : []);
     const marks = await readOwnMarks(branch, paths);
     for (const item of named) {
       const own = marks.filter(({path}) => path === item.path);
       const statuses = [...STATUSES].map(([name, test]) => own.length && test(own) && name);
-      if (!status || statuses.includes(status)) rows.push({...item, urgency: statuses.findIndex(Boolean)});
+      if (!status || statuses.includes(status)) rows.push({...item, urgency: [...statuses, true].findIndex(Boolean)});
     }
     isExact &&= marks.every(({exact}) => exact);
     parents += new Set(paths.map(places.above)).size;
@@ -99,6 +99,6 @@ export async function readAll(query) {
   if (!rest) return rows;
   throw new Problem(
     400,
-    `These are too many nodes to take at once: the page reads at most ${number(SCANNED_MAX)}, and stopped at ${rest}. Narrow the table by a condition.`,
+    `These are too many nodes to take at once: the page reads at most ${number(SCANNED_MAX)} nodes, or the status below ${PARENTS_MAX} parents, and stopped at ${rest}. Narrow the table by a condition.`,
   );
 }

@@ -165,7 +165,7 @@ function tools(page, table) {
     ${table.isNarrowed && !selected.size ? html`<a href=${href(table.after ? {} : {key: '', where: '', status: ''})}>${table.after ? 'Show from the first' : 'Clear the filter'}</a>` : nothing}
     <div class="actions">
       ${button(selected.size && canSet, 'Set a field', set, 'main')}
-      ${button(paths.length, selected.size ? 'Download selected' : 'Download CSV', () => download(table))}
+      ${button(paths.length, selected.size ? `Download ${number(selected.size)}` : 'Download CSV', () => download(table))}
       ${paths.length ? html`<button aria-haspopup="dialog" @click=${choose}>Columns</button>` : nothing}
     </div>
   </div>`;

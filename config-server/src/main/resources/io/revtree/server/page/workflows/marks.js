@@ -80,18 +80,23 @@ export async function readMarks(branch, path, children) {
 }
 
 /**
- * Reads the marks of some places. A place inside a target has no status of its own.
- * @param {string} branch
- * @param {string[]} paths
+ * Leaves out the places that are deeper than all targets, once the reconcilers are known. That saves a request for each parent.
+ * @type {(branch: string, paths: string[]) => string[]}
  */
-export async function readOwnMarks(branch, paths) {
-  // Each parent costs a request, which is saved for places deeper than all targets, once the reconcilers are known.
+export function markable(branch, paths) {
   const depths = reconcilersOf(branch).map(({pattern = '/**'}) =>
     pattern.includes('**') ? Infinity : places.segments(pattern).length,
   );
   const depthMax = depths.length ? Math.max(...depths) : Infinity;
-  const asked = paths.filter((path) => path !== '/' && places.segments(path).length <= depthMax);
-  const reads = [...grouped(asked, places.above)].map(async ([parent, children]) => {
+  return paths.filter((path) => path !== '/' && places.segments(path).length <= depthMax);
+}
+
+/**
+ * Reads the marks of some places. A place inside a target has no status of its own.
+ * @type {(branch: string, paths: string[]) => Promise<NamedMark[]>}
+ */
+export async function readOwnMarks(branch, paths) {
+  const reads = [...grouped(markable(branch, paths), places.above)].map(async ([parent, children]) => {
     const marks = await readMarks(
       branch,
       parent,
