@@ -68,7 +68,7 @@ public class BulkCommands extends SideBySide {
     public void write() throws IOException {
         folder = FreshStore.newFolder();
         Path devices = Files.createDirectories(folder.resolve("devices"));
-        List<String> items = new ArrayList<>();
+        List<String> items = new ArrayList<>(List.of("devices:")); // a mapping takes the faster of the two YAML parsers
         List<String> rows = new ArrayList<>(List.of("name,role,vlan,mtu,enabled,address,bgp.asn"));
         for (int i = 0; i < ROWS; i++) {
             Object[] values = {
@@ -86,15 +86,13 @@ public class BulkCommands extends SideBySide {
                 Files.writeString(devices.resolve(values[0] + ".yaml"), node);
             }
         }
-        Files.write(folder.resolve("small.yaml"), items.subList(0, FILES));
+        Files.write(folder.resolve("small.yaml"), items.subList(0, 1 + FILES));
         Files.write(folder.resolve("large.yaml"), items);
         Files.write(folder.resolve("large.csv"), rows);
         List<String> printed = run("infer", file("devices"));
         Files.write(
                 folder.resolve("net.proto"),
-                printed.stream()
-                        .filter(line -> !line.matches("\\s*\\S*revtree[: ].*"))
-                        .toList());
+                printed.subList(printed.indexOf("syntax = \"proto3\";"), printed.lastIndexOf("}") + 1));
         // The script makes an archive of classes in the background, which later runs use.
         do {
             importAnew(new Side(), "small.yaml");
@@ -134,7 +132,7 @@ public class BulkCommands extends SideBySide {
     private void importAnew(Side side, String name) {
         stores++;
         run("init", "--schema", file("net.proto"), "--root", "config.Root");
-        side.time(1, () -> run("import", file(name), "/devices"));
+        side.time(1, () -> run("import", file(name), name.endsWith(".csv") ? "/devices" : "/"));
     }
 
     private static void expect(String words, List<String> lines) {

@@ -8,7 +8,10 @@ import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
 import io.revtree.LimitExceededException;
 import io.revtree.UnexpectedChangeException;
+import io.revtree.examples.access.Adapter;
+import io.revtree.examples.access.AdapterConfig;
 import io.revtree.examples.access.Device;
+import io.revtree.examples.access.LogLevel;
 import io.revtree.examples.access.Note;
 import io.revtree.examples.access.Port;
 import io.revtree.internal.util.memory.WorkMemory;
@@ -29,6 +32,7 @@ import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -130,6 +134,23 @@ class BulkEditTest {
                 () -> root.add("/notes", Note.newBuilder().setText("new").build()));
 
         assertThat(root.list("/notes", Note.class)).extracting(Note::getText).containsExactly("keep");
+    }
+
+    @Test
+    void eachNodeKeepsTheRestOfItsMapsAndSubMessages() {
+        network.write(set("/devices/*", "vlan>0", "labels.site=Beja"));
+        network.write(set("/adapters/*", "id~.", "config.retries=0"));
+        network.write(set("/adapters/*", "id~.", "config.endpoints[+]=a"));
+        network.write(set("/adapters/*", "id~.", "config.endpoints[+]=b"));
+
+        assertThat(network.device("olt-2").getLabelsMap()).isEqualTo(Map.of("site", "Beja", "rack", "r2"));
+        assertThat(root.get("/adapters/xgs", Adapter.class).getConfig())
+                .isEqualTo(AdapterConfig.newBuilder()
+                        .setLogLevel(LogLevel.DEBUG)
+                        .setRetries(0)
+                        .addEndpoints("a")
+                        .addEndpoints("b")
+                        .build());
     }
 
     @Test

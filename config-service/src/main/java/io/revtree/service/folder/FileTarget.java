@@ -48,9 +48,6 @@ final class FileTarget {
                     : value,
             value -> "");
 
-    /** Spares the search for the positions of errors, which nobody sees here. */
-    private static final JsonSource NOWHERE = JsonSource.ofJson("{}");
-
     private final JsonCodec codec;
     private final IdentityHashMap<JsonElement, int[]> partners = new IdentityHashMap<>();
     private final Set<JsonElement> defaults = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -231,7 +228,7 @@ final class FileTarget {
     /** Returns a value of the file as an export would spell it; null if it does not fit its field. */
     private @Nullable JsonElement meaning(JsonElement written, FieldDescriptor field, boolean isElement) {
         try {
-            Object value = codec.readValue(new ParsedValue(NOWHERE, written, "$"), field, isElement);
+            Object value = codec.readValue(ParsedValue.of(written), field, isElement);
             if (value instanceof Message message) {
                 return JsonSource.ofJson(codec.whole(message)).parse();
             }

@@ -1,5 +1,6 @@
 package io.revtree.service.root;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
@@ -12,9 +13,11 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.service.NodeSelection;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
+import io.revtree.service.value.Assignments;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,6 +25,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,9 @@ final class BulkRun implements Consumer<ConfigTransaction> {
 
     /** The edits by their paths. The guard of positions knows an edit of an earlier try by its identity. */
     private final Map<String, Edit> edits = new HashMap<>();
+
+    /** The patch for each type, if one does for all its nodes. */
+    private final Map<Descriptor, Optional<Patch>> patches = new HashMap<>();
 
     private int selected;
 
@@ -87,7 +94,7 @@ final class BulkRun implements Consumer<ConfigTransaction> {
                 if (where.test(node.message()) && head.filter.mayRead(head.snapshot, node.path())) {
                     selected++;
                     memory.add(HEAP_PER_NODE_BYTES);
-                    if (edits.computeIfAbsent(node.path(), request::at) instanceof Edit.Update update) {
+                    if (editOf(node) instanceof Edit.Update update) {
                         memory.add(WorkMemory.ofMessage(update(update, node.message(), transaction)));
                     } else {
                         removals.push(node.path());
@@ -99,6 +106,18 @@ final class BulkRun implements Consumer<ConfigTransaction> {
             throw Write.Bulk.noMatch(pattern, isPartial);
         }
         removals.forEach(transaction::remove);
+    }
+
+    private Edit editOf(FoundNode node) {
+        if (request.edit() instanceof Edit.Update update && update.patch() instanceof Patch.Assigned assigned) {
+            Optional<Patch> shared = patches.computeIfAbsent(
+                    node.message().getDescriptorForType(),
+                    type -> Optional.ofNullable(Assignments.forAll(assigned.assignments(), type, head.schemaOf(type))));
+            if (shared.isPresent()) {
+                return new Edit.Update(node.path(), shared.get());
+            }
+        }
+        return edits.computeIfAbsent(node.path(), request::at);
     }
 
     /** Updates one node, and returns a bound for its new size. */

@@ -80,8 +80,9 @@ public final class Cells {
      * @throws RequestException if the value does not fit, or a spreadsheet has mangled it
      */
     static @Nullable Object read(String cell, TableColumn column, NestedValue place) {
-        String present = place.value() == null ? "" : of(place);
-        if (cell.equals(present) || cell.equals(stripped(present))) {
+        String present = place.value() == null ? "" : FieldAssignment.spelled(place);
+        String shown = unguarded(cell);
+        if (shown.equals(present) || shown.equals(stripped(present))) {
             return place.value();
         }
         boolean isText = place.isFree() || (place.isText() && !place.isWholeList());
@@ -92,15 +93,14 @@ public final class Cells {
         JavaType type = scalar == null ? JavaType.MESSAGE : scalar.getJavaType();
         boolean isWhole = type == JavaType.INT || type == JavaType.LONG;
         boolean isFraction = type == JavaType.FLOAT || type == JavaType.DOUBLE;
-        String text = isText ? unguarded(cell) : stripped(unguarded(cell));
+        String text = isText ? shown : stripped(shown);
         String problem = null;
-        if ((isWhole || (isFraction && text.contains(",")))
+        if (((isWhole && text.contains(".")) || ((isWhole || isFraction) && text.contains(",")))
                 && IS_AMBIGUOUS.matcher(text).matches()) {
             problem = "can have thousands or decimals; write thousands without a separator, and decimals with a point";
-        } else if (isWhole && (IS_MANGLED.matcher(text).matches() || hasExponent(text))) {
+        } else if (isWhole && (isMangled(text) || hasExponent(text))) {
             problem = "was mangled by a spreadsheet; format the column as text, and enter all digits again";
-        } else if ((isText || isWhole)
-                && (IS_MANGLED.matcher(cell).matches() || isRespelled(unguarded(present), cell, isText))) {
+        } else if ((isText || isWhole) && (isMangled(cell) || isRespelled(present, cell, isText))) {
             problem =
                     "looks mangled by a spreadsheet; format the column as text and enter the value again, or put ' before it if it is meant";
         }
@@ -110,6 +110,14 @@ public final class Cells {
         }
         return new FieldAssignment(column.heading(), column.field(), scalar == null ? text : canonical(text, scalar))
                 .valueFor(place);
+    }
+
+    private static boolean isMangled(String cell) {
+        // Few cells need the slower pattern.
+        return (cell.contains("E+")
+                        || cell.startsWith("#")
+                        || (cell.length() <= "31-Dec".length() && cell.contains("-")))
+                && IS_MANGLED.matcher(cell).matches();
     }
 
     private static boolean hasExponent(String text) {
@@ -128,16 +136,14 @@ public final class Cells {
 
     /** Returns whether a cell is the present value after a way through a spreadsheet: 7 for 007, 1.1 for 1.10, TRUE for true. */
     private static boolean isRespelled(String present, String cell, boolean isText) {
-        if (present.isEmpty() || present.equals(cell)) {
+        if (present.isEmpty() || (!isText && present.length() <= KEPT_DIGITS.getPrecision())) {
             return false;
         }
         if (!IS_NUMBER.matcher(present).matches() || !IS_NUMBER.matcher(cell).matches()) {
             return (cell.equals("TRUE") || cell.equals("FALSE")) && cell.equalsIgnoreCase(present);
         }
-        return (isText || present.length() > KEPT_DIGITS.getPrecision())
-                && cell.equals(new BigDecimal(present, KEPT_DIGITS)
-                        .stripTrailingZeros()
-                        .toPlainString());
+        return cell.equals(
+                new BigDecimal(present, KEPT_DIGITS).stripTrailingZeros().toPlainString());
     }
 
     /** Returns a spreadsheet's spelling of a value as protobuf's JSON has it. */

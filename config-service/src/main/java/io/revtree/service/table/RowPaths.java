@@ -4,16 +4,15 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.internal.bridge.PathDeclaration;
-import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.table.CsvTable.Row;
-import io.revtree.service.value.NodeValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ final class RowPaths {
 
     private static final Pattern LEADING_ZEROS = Pattern.compile("(?<=^|,)0+(?=\\d+(?:,|$))");
 
-    private static final Pattern TOTAL = Pattern.compile("(Grand )?Total:?|TOTAL");
+    private static final Set<String> TOTALS = Set.of("Total", "Total:", "TOTAL", "Grand Total");
 
     private final TreeState state;
     private final TypedPath place;
@@ -107,17 +106,15 @@ final class RowPaths {
     }
 
     private TypedPath byKey(Row row) {
-        Message child = DynamicMessage.getDefaultInstance(place.type());
+        RowValues child = new RowValues(state.schema(), DynamicMessage.getDefaultInstance(place.type()));
+        boolean isEmpty = !key.isEmpty();
         for (TableColumn column : key) {
-            NestedValue part = NodeValues.of(state.schema(), child).at(column.field());
-            String cell = row.cell(column.index());
-            child = cell.isEmpty() ? child : part.replacedBy(Cells.read(cell, column, part));
+            child.set(column, row.cell(column.index()));
+            isEmpty &= row.cell(column.index()).isBlank();
         }
         ConfigPath path = place.path()
-                .with(declared.keyOf(child, rows.size(), place.path().toString()));
-        if (!key.isEmpty()
-                && key.stream().allMatch(column -> row.cell(column.index()).isBlank())
-                && !state.exists(path.toString())) {
+                .with(declared.keyOf(child.node(), rows.size(), place.path().toString()));
+        if (isEmpty && !state.exists(path.toString())) {
             throw RequestException.unfit(key.get(0).heading() + ": the key is empty; fill it in, or remove the row");
         }
         return new TypedPath(path, place.type(), false);
@@ -138,7 +135,7 @@ final class RowPaths {
             throw RequestException.unfit(String.join(" and ", container.keyFields()) + " must have the key of " + path
                     + "; only mv renames a node");
         }
-        if (isNew && pathColumn < 0 && TOTAL.matcher(given).matches()) {
+        if (isNew && pathColumn < 0 && TOTALS.contains(given)) {
             throw RequestException.unfit(
                     given + " looks like a row of sums; remove it, or add the node by itself first");
         }

@@ -9,7 +9,6 @@ import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.TextPosition;
-import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
@@ -21,8 +20,6 @@ import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
-import io.revtree.service.value.Assignments;
-import io.revtree.service.value.MaskedValues;
 import io.revtree.service.value.SourceLocation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,8 +104,7 @@ public final class TableImport {
             if (node != null) {
                 nodes.add(node);
             } else if (header.pathColumn() < 0) {
-                MaskedValues unused =
-                        assign(row, DynamicMessage.getDefaultInstance(type), false); // for its other errors
+                RowValues unused = assign(row, DynamicMessage.getDefaultInstance(type)); // for its other errors
             }
         }
         if (named != null) {
@@ -176,11 +172,10 @@ public final class TableImport {
     private void edit(TypedPath node, @Nullable Message present, RowPaths named) {
         ConfigPath path = node.path();
         Row row = Objects.requireNonNull(named.rowOf(path));
-        int changedBefore = filled + overwritten;
-        MaskedValues values = assign(
-                row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present, present != null);
+        RowValues values = assign(row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present);
+        Message whole = values.node();
         try {
-            named.checkKey(path, values.message(), present == null);
+            named.checkKey(path, whole, present == null);
         } catch (ConfigException e) {
             fault(row, named.column(), String.valueOf(e.getMessage()));
         }
@@ -188,50 +183,31 @@ public final class TableImport {
             added++;
             edits.add(
                     PathDeclaration.of(schema, path).isContainer()
-                            ? new Edit.Add(path.above().toString(), values.message(), false)
-                            : new Edit.Put(path.toString(), values.message(), false));
-        } else if (filled + overwritten > changedBefore || table.rows().size() <= Write.EDITS_MAX) {
-            // An unchanged row is sent while a server takes that many, since it may rely on an unconfirmed commit.
-            edits.add(new Edit.Update(
-                    path.toString(),
-                    new Patch.Fields(values.masked(), values.mask().getPathsList())));
+                            ? new Edit.Add(path.above().toString(), whole, false)
+                            : new Edit.Put(path.toString(), whole, false));
+            return;
+        }
+        filled += values.filled();
+        overwritten += values.overwritten();
+        // Unchanged values are sent while a server takes that many rows, since they may rely on an unconfirmed commit.
+        Patch.Fields patch = values.patch(table.rows().size() <= Write.EDITS_MAX);
+        if (!patch.names().isEmpty()) {
+            edits.add(new Edit.Update(path.toString(), patch));
         }
     }
 
     /** Returns a node with the values of a row. */
-    private MaskedValues assign(Row row, Message node, boolean isCounted) {
+    private RowValues assign(Row row, Message node) {
         header.refuseStrays(row, node.getDescriptorForType(), (problem, column) -> fault(row, column, problem));
-        Assignments assignments = Assignments.toSet(List.of(), node, schema);
+        RowValues values = new RowValues(schema, node);
         for (TableColumn column : header.columns(node.getDescriptorForType())) {
-            String cell = row.cell(column.index());
-            if (cell.isEmpty()) {
-                continue;
-            }
             try {
-                assignments.compute(column.heading(), column.field(), place -> {
-                    Object value = Cells.read(cell, column, place);
-                    if (isCounted) {
-                        count(place, value);
-                    }
-                    return value;
-                });
+                values.set(column, row.cell(column.index()));
             } catch (ConfigException e) {
                 fault(row, column.index(), String.valueOf(e.getMessage()));
             }
         }
-        return assignments.update();
-    }
-
-    private void count(NestedValue place, @Nullable Object value) {
-        if (Objects.equals(value, place.value())
-                || Objects.equals(value, place.orDefault().value())) {
-            return;
-        }
-        if (place.value() == null) {
-            filled++;
-        } else {
-            overwritten++;
-        }
+        return values;
     }
 
     /** Returns the result of a step; null if it is refused, which is an error of a cell. */

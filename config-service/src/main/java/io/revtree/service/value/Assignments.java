@@ -2,25 +2,22 @@ package io.revtree.service.value;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Assignments {
 
-    private final Schema schema;
     private Message node;
     private final List<String> mask = new ArrayList<>();
     private final List<String> nullTexts = new ArrayList<>();
@@ -42,11 +38,13 @@ public final class Assignments {
 
     private final List<FieldPath> removals = new ArrayList<>();
 
-    /** The member that each oneof got, by the pointer of its message and its name. */
-    private final Map<String, String> oneofs = new HashMap<>();
+    private final OneofMembers oneofs = new OneofMembers();
+
+    /** True while each assignment gives a value to a {@linkplain NodeValues#plainFields plain field}. */
+    private boolean arePlain = true;
 
     private Assignments(List<String> arguments, Message node, Schema schema, boolean hasChildren) {
-        this.schema = schema;
+
         this.node = node;
         for (String argument : arguments) {
             NestedValue whole = NodeValues.of(schema, this.node);
@@ -82,19 +80,16 @@ public final class Assignments {
     }
 
     /**
-     * Makes a further assignment, whose value depends on the present one.
-     *
-     * @param written the name of the field in errors
-     * @param change returns the value for the place; null clears it
+     * Returns assignments as a patch that does the same to all nodes of a type, so that they are read once; null if their result depends on
+     * the node, as for an entry of a map.
      */
-    public void compute(String written, FieldPath field, Function<NestedValue, @Nullable Object> change) {
-        NestedValue place = NodeValues.toEdit(NodeValues.of(schema, node), field);
-        Object value = change.apply(place);
-        if (value != null) {
-            refuseOtherMember(written, place);
+    public static Patch.@Nullable Fields forAll(List<String> arguments, Descriptor type, Schema schema) {
+        try {
+            Assignments all = toSet(arguments, DynamicMessage.getDefaultInstance(type), schema);
+            return all.arePlain ? new Patch.Fields(all.node, all.mask) : null;
+        } catch (RequestException e) {
+            return null; // a node may have the element that the empty one lacks
         }
-        mask.addAll(MaskedValues.maskPaths(place));
-        node = NodeValues.checked(() -> place.replacedBy(value));
     }
 
     /** Returns the changed node, with the field of each assignment in the mask. */
@@ -142,6 +137,7 @@ public final class Assignments {
         boolean clears = assignment.isNull() && !isText && !(isElement && place.value() == null);
         refuseTwice(assignment, place, pointer);
         mask.addAll(MaskedValues.maskPaths(place));
+        arePlain &= !clears && !NodeValues.plainFields(place).isEmpty();
         if (clears && isElement) {
             removed.add(pointer);
             removals.add(place.pathByPositions());
@@ -152,7 +148,7 @@ public final class Assignments {
             assigned.put(pointer, assignment.written());
         }
         if (!clears) {
-            refuseOtherMember(assignment.written(), place);
+            oneofs.add(assignment.written(), place);
         }
         if (assignment.isNull() && isText) {
             nullTexts.add(assignment.written());
@@ -184,22 +180,6 @@ public final class Assignments {
     private static boolean hasAtOrBelow(NavigableSet<String> pointers, String pointer) {
         String next = pointers.ceiling(pointer);
         return next != null && next.startsWith(pointer);
-    }
-
-    /** Refuses a second member of a oneof, which would displace the first. */
-    private void refuseOtherMember(String written, NestedValue place) {
-        NestedValue part = place;
-        for (NestedValue above = part.above(); above != null; part = above, above = part.above()) {
-            FieldDescriptor field = part.field();
-            OneofDescriptor oneof = field == null ? null : field.getRealContainingOneof();
-            if (field != null && oneof != null) {
-                String other = oneofs.put(above.pointer() + "/" + oneof.getName(), field.getName());
-                if (other != null && !other.equals(field.getName())) {
-                    throw RequestException.unfit(
-                            written + ": stands beside " + other + "; only one of the two can be set");
-                }
-            }
-        }
     }
 
     /** Returns the positions in a path. In their order, a removal shifts no element that comes before. */

@@ -161,7 +161,7 @@ public record FieldAssignment(String written, FieldPath path, String value) {
      */
     public @Nullable Object valueFor(NestedValue place) {
         try {
-            return place.read(JsonSource.ofJson(isJson(place) ? value : new JsonPrimitive(value).toString()));
+            return place.read(isJson(place) ? JsonSource.ofJson(value) : ParsedValue.of(new JsonPrimitive(value)));
         } catch (InvalidJsonException e) {
             refusePathIntoEntry(place);
             throw RequestException.unfit(written + e.place().replaceFirst("^\\$", "") + ": " + e.problem());

@@ -22,18 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record MaskedValues(Message message, FieldMask mask) {
 
-    /** Returns the message without the fields to which no path of the mask leads. */
-    public Message masked() {
-        Message.Builder masked = message.newBuilderForType();
-        for (String path : mask.getPathsList()) {
-            FieldDescriptor field = message.getDescriptorForType().findFieldByName(path.split("\\.", 2)[0]);
-            if (field.isRepeated() || message.hasField(field)) {
-                masked.setField(field, message.getField(field));
-            }
-        }
-        return masked.buildPartial();
-    }
-
     /** Returns the update of the fields with the given paths. */
     public static MaskedValues of(Message message, List<String> paths) {
         return new MaskedValues(
@@ -49,7 +37,7 @@ public record MaskedValues(Message message, FieldMask mask) {
      * Returns the path of the field that holds a place. A mask leads only into plain sub-messages, so a node that is itself a Struct or an
      * Any has all its fields in the mask.
      */
-    static List<String> maskPaths(NestedValue place) {
+    public static List<String> maskPaths(NestedValue place) {
         Deque<FieldDescriptor> fields = new ArrayDeque<>();
         NestedValue part = place;
         for (NestedValue above = part.above(); above != null; part = above, above = part.above()) {

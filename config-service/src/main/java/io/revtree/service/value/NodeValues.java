@@ -1,14 +1,19 @@
 package io.revtree.service.value;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +71,21 @@ public final class NodeValues {
     public static MaskedValues with(NestedValue node, FieldPath field, @Nullable JsonSource value) {
         NestedValue place = toEdit(node, field);
         return MaskedValues.of(place, value == null ? null : place.read(value));
+    }
+
+    /** Returns the fields from a node to a place if only plain sub-messages lead there, and otherwise none. */
+    public static List<FieldDescriptor> plainFields(NestedValue place) {
+        List<FieldDescriptor> fields = new ArrayList<>(2);
+        NestedValue part = place;
+        for (NestedValue above = part.above(); above != null; part = above, above = part.above()) {
+            Descriptor owner = above.messageType();
+            FieldDescriptor field = part.field();
+            if (field == null || owner == null || !JsonCodec.hasFieldsAsMembers(owner)) {
+                return List.of();
+            }
+            fields.add(0, field);
+        }
+        return fields;
     }
 
     /** Refuses a field that the schema does not have, which an update keeps as it is stored. */

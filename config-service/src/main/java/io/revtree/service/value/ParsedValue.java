@@ -15,6 +15,11 @@ import io.revtree.internal.proto.json.ValuePositions;
  */
 public record ParsedValue(JsonSource text, JsonElement parse, String place) implements JsonSource {
 
+    /** Returns a value without a text, whose errors have no meaningful position. */
+    public static ParsedValue of(JsonElement value) {
+        return new ParsedValue(JsonSource.ofJson("{}"), value, "$");
+    }
+
     @Override
     public TextPosition positionOf(String place) {
         return text.positionOf(place);
