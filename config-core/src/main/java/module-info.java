@@ -40,6 +40,8 @@ module io.revtree {
     exports io.revtree.internal.proto.value to
             io.revtree.server,
             io.revtree.service;
+    exports io.revtree.internal.util.align to
+            io.revtree.service;
     exports io.revtree.internal.util.memory to
             io.revtree.reconciler,
             io.revtree.server,

@@ -132,7 +132,7 @@ class InferTest {
                 .contains("console_ports", "\"9007199254740993\"", "revtree:sealed:");
         assertThat(run("revtree import devices /devices --key-file net.key").out())
                 .isEmpty();
-        assertThat(run("revtree schema").out()).contains("option (revtree.plain_export) = true;");
+        assertThat(run("revtree schema").out()).contains("option (revtree.plain_spelling) = true;");
         new CommandLineRun(folder.resolve("other"))
                 .run("init", "--schema", folder.resolve("net.proto").toString(), "--root", "config.Root")
                 .fails(1, "--seal-with");
@@ -166,7 +166,7 @@ class InferTest {
                         "repeated Address addresses = 10;",
                         "google.protobuf.Value vlan",
                         "optional double height")
-                .doesNotContain("plain_export");
+                .doesNotContain("plain_spelling");
     }
 
     @Test
@@ -182,6 +182,10 @@ class InferTest {
                 tacacs: {key: hunter2}
                 snmp: {community: hunter2}
                 envRenderSecret: {A: hunter2}
+                environment: [DB_PASSWORD=hunter2]
+                base: &shared hunter2
+                bindpw: *shared
+                bypass: none
                 bgp: {community: all}
                 password_type: md5
                 secretName: tls
@@ -201,9 +205,22 @@ class InferTest {
                         "url",
                         "tacacs.key",
                         "snmp.community",
-                        "envRenderSecret.A");
+                        "envRenderSecret.A",
+                        "environment",
+                        "base",
+                        "bindpw");
         assertThat(inferred.out() + inferred.err() + run("revtree export").out())
                 .doesNotContain("hunter2", "86420975");
+    }
+
+    @Test
+    void oneYesDoesNotTurnTheBoolsOfOtherFilesIntoTexts() {
+        revtree.file("in/a.yaml", "{up: yes, country: NO}");
+        revtree.file("in/b.yaml", "{up: false}");
+
+        adopt("in");
+
+        assertThat(run("revtree export").out()).contains("\"up\": true", "\"up\": false", "\"NO\"");
     }
 
     @Test
@@ -215,7 +232,8 @@ class InferTest {
         Result inferred = run("revtree infer in");
         assertThat(listed(inferred, "keys that are added")).containsExactly("name");
         assertThat(listed(inferred, "nulls and empty")).containsExactly("mtu", "tags");
-        assertThat(listed(inferred, "values that become texts")).containsExactly("mode", "up");
+        assertThat(listed(inferred, "values that become texts")).containsExactly("mode");
+        assertThat(listed(inferred, "yes, no")).containsExactly("up");
         assertThat(listed(inferred, "numbers that lose")).containsExactly("version");
         assertThat(listed(inferred, "free JSON that import refuses")).containsExactly("free[*]");
         assertThat(inferred.out()).contains("Value note", "Struct extra", "string day");

@@ -49,10 +49,13 @@ final class DataShape {
 
     /** Adds a whole document. */
     void add(JsonElement value, JsonSource source) {
-        add(value, source, 0);
+        add(value, new Document(source, LikelySecrets.aliasedIn(value)), 0);
     }
 
-    private void add(JsonElement value, JsonSource source, int depth) {
+    /** A document, with the secrets that it has in several places. */
+    private record Document(JsonSource text, Set<JsonElement> aliasedSecrets) {}
+
+    private void add(JsonElement value, Document source, int depth) {
         if (depth > DEPTH_MAX) {
             throw new InputException(
                     "it nests deeper than " + DEPTH_MAX + " levels; flatten it, or write its schema by hand");
@@ -71,10 +74,13 @@ final class DataShape {
             }
         } else {
             ValueTrait.collect(value, traits);
+            if (source.aliasedSecrets.contains(value)) {
+                traits.add(ValueTrait.SECRET);
+            }
         }
     }
 
-    private void addObject(JsonObject object, JsonSource source, int depth) {
+    private void addObject(JsonObject object, Document source, int depth) {
         traits.add(ValueTrait.OBJECT);
         if (object.isEmpty()) {
             traits.add(ValueTrait.EMPTY);
@@ -82,7 +88,10 @@ final class DataShape {
         object.asMap().forEach((name, value) -> {
             if (!has(ValueTrait.TEXT_NAMES)
                     && !(INTEGER_NAME.matcher(name).matches()
-                            && source.key(object, name).getAsJsonPrimitive().isNumber())) {
+                            && source.text
+                                    .key(object, name)
+                                    .getAsJsonPrimitive()
+                                    .isNumber())) {
                 traits.add(ValueTrait.TEXT_NAMES);
             }
             // YAML reads {password:x} as a name without a value, which must not be printed.

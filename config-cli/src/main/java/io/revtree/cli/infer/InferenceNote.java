@@ -9,6 +9,7 @@ enum InferenceNote {
     MIXED("mixed types and nested collections, which stay free JSON"),
     UNKNOWN("places with nothing but nulls and empty collections, which stay free JSON"),
     DROPPED("nulls and empty collections that an export leaves out"),
+    AS_BOOL("yes, no, on and off that become true and false; if they are texts, make the field a string"),
     AS_TEXT(
             "values that become texts as they are written, since some are secret numbers, too long, or ambiguous in YAML"
                     + " (yes/no, leading zeros); for another type, write true, false or plain numbers"),

@@ -25,7 +25,7 @@ final class InferredNames {
     /** Returns a name as an identifier of lower-case words between underscores. */
     static String snake(String name) {
         String words = WORD_BOUNDARY
-                .splitAsStream(ACCENT.matcher(Normalizer.normalize(name, Normalizer.Form.NFD))
+                .splitAsStream(ACCENT.matcher(Normalizer.normalize(name.replace("ß", "ss"), Normalizer.Form.NFD))
                         .replaceAll(""))
                 .filter(word -> !word.isEmpty())
                 .collect(Collectors.joining("_"))

@@ -98,7 +98,7 @@ final class InferredProto {
                 .orElseThrow();
     }
 
-    String text(boolean needsPlainExport) {
+    String text(boolean needsPlainSpelling) {
         StringBuilder body = new StringBuilder("""
 
                 message Root {
@@ -120,8 +120,8 @@ final class InferredProto {
                 """
                 + (body.indexOf("google.protobuf.") < 0 ? "" : "import \"google/protobuf/struct.proto\";\n")
                 + "import \"revtree/options.proto\";\nimport \"revtree/rules.proto\";\n"
-                + (needsPlainExport
-                        ? "\n// Export json_name as the name, and integers without quotes.\noption (revtree.plain_export) = true;\n"
+                + (needsPlainSpelling
+                        ? "\n// Export json_name as the name, and integers without quotes. Read yes and no as bools.\noption (revtree.plain_spelling) = true;\n"
                         : "")
                 + body;
     }

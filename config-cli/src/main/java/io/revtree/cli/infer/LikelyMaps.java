@@ -30,7 +30,8 @@ final class LikelyMaps {
                 && values.stream()
                         .allMatch(value -> value.isScalar()
                                 && !value.has(ValueTrait.SECRET)
-                                && !value.has(ValueTrait.AMBIGUOUS))) {
+                                && !value.has(ValueTrait.AMBIGUOUS)
+                                && !value.has(ValueTrait.BOOL_WORD))) {
             return true;
         }
         boolean areRecords =

@@ -1,16 +1,27 @@
 package io.revtree.cli.infer;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
     private static final Pattern SECRET = Pattern.compile(
-            "(password|passwd|passphrase|passcode|secret|token|credential|psk|(^|_)(pass|pwd|pw|pin)"
-                    + "|(api|app|access|account|auth|authentication|client|encryption|licen[cs]e|master|md5|priv|private|radius|secret|shared|signing|ssh|tacacs|tls|wpa)_?key"
-                    + "|key_string|(snmp|ro|rw|read|write)_community|community_string)s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
+            "(password|passwd|passphrase|passcode|secret|token|credential|psk|(?<!by|com|sur|multi|over)pass|pwd?|(^|_)pin"
+                    + "|(api|app|access|account|auth|authentication|client|data|encryption|licen[cs]e|master|md5|priv|private|radius|secret|shared|signing|ssh|tacacs|tls|wpa)_?key"
+                    + "|key_string|key_?(file)?_content|(snmp|ro|rw|read|write)_community|community_string)s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
 
     /** Names of references to secrets, and of settings for them. */
     private static final Pattern REFERENCE =
@@ -25,6 +36,9 @@ final class LikelySecrets {
             Pattern.compile("existing|(^|_)(ref|label|tag|selector|toleration|taint|expression)s?$");
 
     private static final Set<String> BESIDE_PLAIN_KEY = Set.of("value", "values", "operator", "effect", "path");
+    /** The beginning of a variable or an option with its value, as in {@code DB_PASSWORD=x}. */
+    private static final Pattern VARIABLE = Pattern.compile("([\\w.-]{1,100}+)=.");
+
     private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/:@\\s]*+:[^/@\\s]++@");
     private static final Pattern PASSWORD_HASH = Pattern.compile("\\$([15689y]|2[aby]|argon2\\w+)\\$");
 
@@ -36,7 +50,9 @@ final class LikelySecrets {
     }
 
     static boolean isSecretText(String text) {
+        Matcher variable = VARIABLE.matcher(text);
         return text.contains("PRIVATE KEY-----")
+                || (variable.lookingAt() && isSecretName(variable.group(1)))
                 || (text.startsWith("$") && PASSWORD_HASH.matcher(text).lookingAt())
                 || (text.contains("://") && URL_WITH_PASSWORD.matcher(text).find());
     }
@@ -87,5 +103,29 @@ final class LikelySecrets {
             case "name" -> isSnmp && parent.endsWith("community");
             default -> false;
         };
+    }
+
+    /** Returns, by identity, the values that aliases repeat and that have the name of a secret in one of their places. */
+    static Set<JsonElement> aliasedIn(JsonElement document) {
+        Set<JsonElement> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<JsonElement> repeated = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Map.Entry<String, JsonElement>> members = new ArrayList<>();
+        for (Deque<JsonElement> open = new ArrayDeque<>(List.of(document)); !open.isEmpty(); ) {
+            JsonElement value = open.pop();
+            if (!seen.add(value)) {
+                repeated.add(value);
+            } else if (value instanceof JsonObject object) {
+                members.addAll(object.entrySet());
+                open.addAll(object.asMap().values());
+            } else if (value instanceof JsonArray list) {
+                open.addAll(list.asList());
+            }
+        }
+        return members.stream()
+                .filter(member -> member.getValue().isJsonPrimitive()
+                        && repeated.contains(member.getValue())
+                        && isSecretName(member.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
     }
 }

@@ -39,7 +39,7 @@ final class SchemaInference {
 
     private final BiConsumer<InferenceNote, String> notes;
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
-    private boolean needsPlainExport;
+    private boolean needsPlainSpelling;
 
     /** The properties that places must have in common to share a message. */
     private record Signature(Set<InferredField> fields, String noun) {}
@@ -52,7 +52,7 @@ final class SchemaInference {
     String proto(List<InferredChild> children) {
         InferredMessage root =
                 new InferredMessage(children.stream().map(this::child).toList());
-        return new InferredProto(root).text(needsPlainExport);
+        return new InferredProto(root).text(needsPlainSpelling);
     }
 
     private InferredField child(InferredChild child) {
@@ -83,7 +83,7 @@ final class SchemaInference {
             List<String> options = new ArrayList<>();
             // Beside a renamed fooBar, foo_bar must give up its default JSON name.
             if (renamed.contains(InferredNames.folded(name))) {
-                needsPlainExport = true;
+                needsPlainSpelling = true;
                 options.add("json_name = " + StoredFiles.quoted(name));
             }
             mergeKey(member, type).ifPresent(field -> options.add("(revtree.merge_key) = \"" + field + "\""));
@@ -138,7 +138,7 @@ final class SchemaInference {
             return single(shape.elements, place.item(), true).within("repeated ", "");
         }
         if (shape.isOnly(ValueTrait.OBJECT) && (shape.entries != null || LikelyMaps.isMap(shape, place))) {
-            needsPlainExport |= !shape.has(ValueTrait.TEXT_NAMES);
+            needsPlainSpelling |= !shape.has(ValueTrait.TEXT_NAMES);
             return single(shape.becomeMap(), place.item(), true)
                     .within(shape.has(ValueTrait.TEXT_NAMES) ? "map<string, " : "map<int32, ", ">");
         }
@@ -162,10 +162,14 @@ final class SchemaInference {
     /** Returns the scalar type of a shape; null if only free JSON holds all its values. */
     private @Nullable String scalar(DataShape shape, DataPlace place) {
         if (shape.isOnly(ValueTrait.BOOL)) {
+            if (shape.has(ValueTrait.BOOL_WORD)) {
+                needsPlainSpelling = true;
+                notes.accept(InferenceNote.AS_BOOL, place.path());
+            }
             return "bool";
         }
         if (shape.isOnly(ValueTrait.NUMBER) && !shape.has(ValueTrait.FRACTION) && !shape.has(ValueTrait.SECRET)) {
-            needsPlainExport |= shape.has(ValueTrait.BEYOND_INT32);
+            needsPlainSpelling |= shape.has(ValueTrait.BEYOND_INT32);
             return shape.has(ValueTrait.BEYOND_INT32) ? "int64" : "int32";
         }
         if (needsQuotes(shape)) {
@@ -195,6 +199,7 @@ final class SchemaInference {
     /** Returns whether free JSON refuses a value of a shape. Only texts can be sealed. */
     private static boolean needsQuotes(DataShape shape) {
         return shape.hasWithin(ValueTrait.AMBIGUOUS)
+                || shape.hasWithin(ValueTrait.BOOL_WORD)
                 || shape.hasWithin(ValueTrait.BEYOND_DOUBLE)
                 || (shape.hasWithin(ValueTrait.SECRET)
                         && (shape.hasWithin(ValueTrait.NUMBER) || shape.hasWithin(ValueTrait.BOOL)));

@@ -14,11 +14,13 @@ enum ValueTrait {
     TEXT,
     BOOL,
     NUMBER,
-    /** A scalar that only a string field accepts, such as {@code yes}, {@code 010} or a number of thirty digits. */
+    /** A scalar that only a string field accepts, such as {@code 010} or a number of thirty digits. */
     AMBIGUOUS,
     NULL,
     /** A null that a string field would take for a text, such as {@code ~}. */
     TILDE,
+    /** A bool of YAML 1.1, such as {@code yes}, which free JSON refuses. */
+    BOOL_WORD,
     EMPTY,
     FRACTION,
     BEYOND_INT32,
@@ -48,7 +50,11 @@ enum ValueTrait {
                     ? scalar.typed()
                     : written;
         } catch (IllegalArgumentException e) {
-            traits.add(AMBIGUOUS);
+            // In capitals, NO is more likely a country.
+            traits.addAll(
+                    written.getAsString().matches("[Yy]es|[Nn]o|[Oo]n|[Oo]ff")
+                            ? Set.of(BOOL, BOOL_WORD)
+                            : Set.of(AMBIGUOUS));
             return;
         }
         if (!(value instanceof JsonPrimitive typed)) {

@@ -34,7 +34,7 @@ final class OptionText {
     private static final int CHILD_NODE = 7761772;
     private static final int ACCESS = 7761773;
     private static final int MERGE = 7761774;
-    private static final int PLAIN_EXPORT = 7761784;
+    private static final int PLAIN_SPELLING = 7761784;
 
     private static final List<String> ACCESSES = List.of("CONFIG", "READ_ONLY", "REAL_TIME");
     private static final List<String> MERGES = List.of("FIELDS", "ATOMIC");
@@ -142,10 +142,10 @@ final class OptionText {
 
     private void custom(Message options, int number, UnknownFieldSet.Field field, List<String> texts) {
         if (options instanceof FileOptions
-                && number == PLAIN_EXPORT
+                && number == PLAIN_SPELLING
                 && field.getVarintList().size() == 1) {
             imports.add("revtree/options.proto");
-            texts.add("(revtree.plain_export) = " + field.getVarintList().contains(1L));
+            texts.add("(revtree.plain_spelling) = " + field.getVarintList().contains(1L));
             return;
         }
         String known =

@@ -22,9 +22,6 @@ final class MessageWriter {
     /** The member with the encoded fields that have no name in the schema: unknown fields and extensions. */
     static final String UNKNOWN = "@unknown";
 
-    /** The number of the file option {@code revtree.plain_export}. */
-    private static final int PLAIN_EXPORT = 7761784;
-
     private final JsonTypes types;
     private final JsonSink out;
     private final boolean whole;
@@ -35,7 +32,7 @@ final class MessageWriter {
     /**
      * Creates a writer for one message.
      *
-     * @param whole whether to write null for a required field that is unset, and to obey {@code revtree.plain_export}, outside of an Any
+     * @param whole whether to write null for a required field that is unset, and to obey {@code revtree.plain_spelling}, outside of an Any
      */
     MessageWriter(JsonTypes types, JsonSink out, boolean whole) {
         this.types = types;
@@ -119,13 +116,7 @@ final class MessageWriter {
     }
 
     private boolean isPlain(FieldDescriptor field) {
-        return whole
-                && field.getFile()
-                        .getOptions()
-                        .getUnknownFields()
-                        .getField(PLAIN_EXPORT)
-                        .getVarintList()
-                        .contains(1L);
+        return whole && Scalars.hasPlainSpelling(field);
     }
 
     /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */

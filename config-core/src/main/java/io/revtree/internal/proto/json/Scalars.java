@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts numbers, strings, bytes and enums to protobuf's JSON mapping, and back from all its spellings. */
@@ -28,7 +29,22 @@ final class Scalars {
     private static final String DOUBLE = "double";
     private static final String FLOAT = "float";
 
+    /** The number of the file option {@code revtree.plain_spelling}. */
+    private static final int PLAIN_SPELLING = 7761784;
+
+    private static final Map<String, Boolean> BOOL_WORDS = Map.of("yes", true, "on", true, "no", false, "off", false);
+
     private Scalars() {}
+
+    /** Returns whether the file of a field has the option {@code revtree.plain_spelling}. */
+    static boolean hasPlainSpelling(FieldDescriptor field) {
+        return field.getFile()
+                .getOptions()
+                .getUnknownFields()
+                .getField(PLAIN_SPELLING)
+                .getVarintList()
+                .contains(1L);
+    }
 
     static JsonElement json(FieldDescriptor field, Object value) {
         return switch (field.getType()) {
@@ -99,7 +115,11 @@ final class Scalars {
                 ByteBuffer bits = bits(json, DOUBLE, Double.BYTES);
                 yield bits == null ? number(json, false) : bits.getDouble();
             }
-            case BOOL -> bool(json);
+            case BOOL -> {
+                Boolean word =
+                        hasPlainSpelling(field) ? BOOL_WORDS.get(text(json).toLowerCase(Locale.ROOT)) : null;
+                yield word == null ? bool(json) : word;
+            }
             case STRING -> string(json);
             case BYTES -> bytes(json);
             case ENUM -> enumValue(field.getEnumType(), json);
