@@ -83,6 +83,8 @@ class FindConditionsTest {
             bgp>1 -> has several values
             name~*a -> RE2
             name~((a{1000}){1000}){1000} -> too large
+            name!==a -> a further =
+            name!="a" -> without quotes
             name!~a -> operators
             password~hunter -> is a secret
             password>hunter -> is a secret

@@ -64,6 +64,7 @@ class TablesTest {
         String german = "NAME;Vlan;Serial No.;Role;Up;Power\r\na;7;Zürich;spine;TRUE;1,5\r\nb;8,0;x,y;Leaf;no;2,5";
         for (String table : List.of(
                 PLAIN,
+                PLAIN + PLAIN.lines().findFirst().orElseThrow(),
                 german,
                 "sep=;\r\n" + german,
                 german.replace(';', '\t'),
@@ -170,6 +171,25 @@ class TablesTest {
                         revtree.file("hosts.csv", "a,hunter2,10.0.0.1\nb,hunter3,10.0.0.2")
                                 .toString())
                 .fails(1, "row 1, column 3 looks like a value");
+    }
+
+    @Test
+    void aPointAmongDecimalCommasIsNotGuessed() {
+        assertThat(load("name;power\na;1.500\nb;2,5").err()).contains("stdin:2:2: power: 1.500 can have thousands");
+        assertThat(load("name;power\na;1.500\nb;2.5").code()).isZero();
+    }
+
+    @Test
+    void aNewNodeNeedsItsRequiredFields(@TempDir Path other) {
+        CommandLineRun old = new CommandLineRun(other);
+        Path schema = old.file(
+                "r.proto",
+                "syntax = 'proto2'; message R { repeated L l = 1; } message L { required string a = 1; required int32 c = 2; }");
+        old.run("init", "--schema", schema.toString(), "--root", "R", "--child", "R.l=a")
+                .commit();
+
+        assertThat(old.runWith("a\nq", "import", "-", "/l", "--format", "csv").err())
+                .contains("stdin:2: a new node needs a value for c");
     }
 
     @Test

@@ -274,7 +274,7 @@ class WritingTest {
                 .fails(1, "stdin, line 1, column 1: not JSON: a text is written in quotes");
         revtree.runWith("[".repeat(500_000), "import", "-").fails(1, "nest deeper");
         revtree.run("import", folder.resolve("absent.json").toString()).fails(1, "there is no such file");
-        revtree.run("import", folder.toString()).fails(1, "cannot be read");
+        revtree.run("import", folder.toString()).fails(1, "/ is not a container with keys");
         revtree.run("set", "/devices/olt-1", "--json", "[1]").fails(1, "--json");
         revtree.runWith("{\"devices\": [{\"id\": \"a\"}, {\"id\": \"a\"}]}", "import", "-")
                 .fails(1, "/devices/a");

@@ -109,7 +109,7 @@ class ReadingScenarioTest extends Scenarios {
     void aSearchThatIsNotUnderstoodIsRefused() {
         assertRefused(INVALID, () -> find("enabeld=true"), "has no field enabeld", "enabled");
         assertRefused(INVALID, () -> find("replicas=one"), "replicas", "one");
-        assertRefused(INVALID, () -> find("replicas!=1"), "replicas!");
+        assertRefused(INVALID, () -> find("replicas>one"), "replicas", "one");
         assertRefused(INVALID, () -> find("replicas = 1"), "replicas");
         assertRefused(INVALID, () -> find("mode=active"), "did you mean ACTIVE?");
         assertRefused(INVALID, () -> find("mode=off"), "ACTIVE", "STANDBY");

@@ -47,7 +47,7 @@ class FindOverHttpTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"vlna=7, vlna", "vlan=x, vlan", "vlan!=1, vlan!", "admin_state=disabled, DISABLED", "vlan, vlan"})
+    @CsvSource({"vlna=7, vlna", "vlan=x, vlan", "vlan<>1, operators", "admin_state=disabled, DISABLED", "vlan, vlan"})
     void aConditionThatIsNotUnderstoodIsRefused(String where, String named) {
         HttpResponse<String> refused = find(network, "/devices/*", where);
 

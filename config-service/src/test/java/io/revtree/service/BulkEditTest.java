@@ -3,6 +3,7 @@ package io.revtree.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.revtree.ChangeId;
 import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
@@ -25,9 +26,14 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.root.RootService;
+import io.revtree.service.table.TableExport;
+import io.revtree.service.table.TableFile;
+import io.revtree.service.table.TableImport;
+import io.revtree.service.text.InputListener;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import java.time.Duration;
@@ -179,6 +185,20 @@ class BulkEditTest {
                 .isEqualTo(new NodeSelection(2, false));
         assertThatThrownBy(() -> head.write(set("/devices/*", "vlan=1", "vlan=9"), COMMIT))
                 .hasMessageContaining("no node that you may read");
+    }
+
+    @Test
+    void aTeamImportsItsOwnExportThoughItSeesOnlyTheKeysOfSomeNodes() {
+        TreeHead head = team(Grant.writing("/devices/olt-2/**"), Grant.writing("/devices/olt-3/ports/*"));
+        StringBuilder csv = new StringBuilder();
+        new TableExport(head, "/**", List.of(), () -> head.find(new Search("/**", List.of(), null))).write(csv::append);
+        TableFile file = new TableFile("table", ByteString.copyFromUtf8(csv.toString()), null, List.of());
+
+        List<Edit> edits = new TableImport(file, head, "/").edits(new InputListener(done -> rows -> {}, errors -> {}));
+
+        assertThat(csv).contains("/devices/olt-3,");
+        assertThat(head.write(new Write.Edits(edits, List.of(), "main"), COMMIT))
+                .isEqualTo(Outcome.UNCHANGED);
     }
 
     @Test

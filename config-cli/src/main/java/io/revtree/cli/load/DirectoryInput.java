@@ -49,7 +49,7 @@ final class DirectoryInput implements ImportInput {
 
     @Override
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
-        List<Path> files = files();
+
         TypedPath place = tree.head().place(path);
         Schema schema = tree.head().schema();
         PathDeclaration declared = PathDeclaration.of(schema, place.path());
@@ -58,7 +58,7 @@ final class DirectoryInput implements ImportInput {
         }
         List<Edit> edits = new ArrayList<>();
         DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
-        reader.readChildren(files, file -> {
+        reader.readChildren(files(), file -> {
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
             Message node = tree.service().codec().readWhole(text, place.type());

@@ -59,4 +59,9 @@ public final class RmCommand extends WriteCommand {
         }
         return all ? new Edit.PutChildren(path, List.of()) : new Edit.Remove(path);
     }
+
+    @Override
+    protected String conflictAdvice() {
+        return where.isGiven() ? WhereOption.CONFLICT_ADVICE : super.conflictAdvice();
+    }
 }

@@ -125,4 +125,9 @@ public final class SetCommand extends FieldsCommand {
             note(text + " gets the text \"null\"; to empty it, write " + text + "=");
         }
     }
+
+    @Override
+    protected String conflictAdvice() {
+        return where.isGiven() ? WhereOption.CONFLICT_ADVICE : super.conflictAdvice();
+    }
 }

@@ -15,6 +15,9 @@ import picocli.CommandLine.Option;
 /** The option {@code --where}, with which the path of an edit is a pattern. */
 final class WhereOption {
 
+    /** The remedy after each try has met a conflict. */
+    static final String CONFLICT_ADVICE = "Others keep changing these nodes; try again, or change fewer nodes at once";
+
     @Option(
             names = "--where",
             paramLabel = "CONDITION",

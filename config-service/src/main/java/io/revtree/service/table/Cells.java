@@ -95,9 +95,10 @@ public final class Cells {
         boolean isFraction = type == JavaType.FLOAT || type == JavaType.DOUBLE;
         String text = isText ? shown : stripped(shown);
         String problem = null;
-        if (((isWhole && text.contains(".")) || ((isWhole || isFraction) && text.contains(",")))
+        if (((isWhole && text.contains(".")) || ((isWhole || isFraction) && column.hasCommas()))
                 && IS_AMBIGUOUS.matcher(text).matches()) {
-            problem = "can have thousands or decimals; write thousands without a separator, and decimals with a point";
+            problem =
+                    "can have thousands or decimals; write thousands without a separator, and all decimals of the column with a point";
         } else if (isWhole && (isMangled(text) || hasExponent(text))) {
             problem = "was mangled by a spreadsheet; format the column as text, and enter all digits again";
         } else if ((isText || isWhole) && (isMangled(cell) || isRespelled(present, cell, isText))) {

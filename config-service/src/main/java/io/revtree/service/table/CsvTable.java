@@ -117,7 +117,14 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
         if (dialect.header > 0) {
             notes.add(name + ": row " + header.number + " has the headings; the rows above it are skipped");
         }
-        return new CsvTable(header, rows.subList(dialect.header + 1, rows.size()), notes);
+        List<Row> below = rows.subList(dialect.header + 1, rows.size());
+        below.removeIf(row -> header.width() > 1 && row.cells.equals(header.cells)); // as in files that were joined
+        return new CsvTable(header, below, notes);
+    }
+
+    /** Returns whether any cell of a column has a comma. */
+    boolean hasCommas(int column) {
+        return rows.stream().anyMatch(row -> row.cell(column).contains(","));
     }
 
     /** Returns this table with nothing in the columns of some headings. */

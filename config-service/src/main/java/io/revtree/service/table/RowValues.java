@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A node while it gets the values of its row. The columns do not overlap, so each cell is read against the node as it was. */
@@ -21,7 +22,7 @@ final class RowValues {
     private final Schema schema;
     private final NestedValue before;
     private Message.Builder node;
-    private final Set<FieldDescriptor> given = new LinkedHashSet<>();
+    private final Set<FieldDescriptor> repeated = new LinkedHashSet<>();
     private final Set<FieldDescriptor> changed = new LinkedHashSet<>();
     private final OneofMembers oneofs = new OneofMembers();
     private int filled;
@@ -49,7 +50,9 @@ final class RowValues {
         }
         List<FieldDescriptor> plain = NodeValues.plainFields(place);
         List<FieldDescriptor> outermost = plain.isEmpty() ? outermost(place) : plain.subList(0, 1);
-        given.addAll(outermost);
+        if (place.value() != null) {
+            repeated.addAll(outermost);
+        }
         if (Objects.equals(value, place.value())
                 || Objects.equals(value, place.orDefault().value())) {
             return;
@@ -101,11 +104,17 @@ final class RowValues {
         return overwritten;
     }
 
-    /** Returns the patch of the fields that have changed, or of all that the row gives. */
-    Patch.Fields patch(boolean hasUnchanged) {
+    /** Returns the patch of the fields that have changed, and of some whose present values the row repeats. */
+    Patch.Fields patch(Predicate<String> isRepeated) {
+        Set<FieldDescriptor> fields = new LinkedHashSet<>(changed);
+        for (FieldDescriptor field : repeated) {
+            if (isRepeated.test(field.getName())) {
+                fields.add(field);
+            }
+        }
         Message.Builder values = node.getDefaultInstanceForType().newBuilderForType();
         List<String> names = new ArrayList<>();
-        for (FieldDescriptor field : hasUnchanged ? given : changed) {
+        for (FieldDescriptor field : fields) {
             names.add(field.getName());
             if (field.isRepeated() || node.hasField(field)) {
                 values.setField(field, node.getField(field));

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param index its position, from 0
  * @param heading its heading as it is written
  * @param field the field that the heading names
+ * @param hasCommas whether a cell that is imported has a comma, so that a point in a number may separate thousands
  */
-record TableColumn(int index, String heading, FieldPath field) {
+record TableColumn(int index, String heading, FieldPath field, boolean hasCommas) {
 
     /** The heading of the column with the paths of the nodes. */
     static final String PATH = "_path";
@@ -48,7 +49,7 @@ record TableColumn(int index, String heading, FieldPath field) {
         RequestException refusal = null;
         for (Descriptor type : types) {
             try {
-                columns.put(type.getFullName(), new TableColumn(index, heading, field(heading, type, schema)));
+                columns.put(type.getFullName(), new TableColumn(index, heading, field(heading, type, schema), false));
             } catch (RequestException e) {
                 refusal = refusal == null ? e : refusal;
             }

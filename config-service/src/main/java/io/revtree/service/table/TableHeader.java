@@ -26,8 +26,8 @@ final class TableHeader {
      * @param below the types at and below the place, of which rows with a path can be
      * @param faults takes the problem and the position of each heading that does not fit
      */
-    TableHeader(Row row, TypedPath place, List<Descriptor> below, Schema schema, ObjIntConsumer<String> faults) {
-        this.row = row;
+    TableHeader(CsvTable table, TypedPath place, List<Descriptor> below, Schema schema, ObjIntConsumer<String> faults) {
+        this.row = table.header();
         this.pathColumn = row.cells().stream()
                 .map(TableColumn.PATH::equalsIgnoreCase)
                 .toList()
@@ -36,8 +36,11 @@ final class TableHeader {
         for (int i = 0; i < row.width(); i++) {
             try {
                 if (i != pathColumn && !row.cell(i).isBlank()) {
+                    boolean hasCommas = table.hasCommas(i);
                     TableColumn.byType(i, Cells.unguarded(row.cell(i)), types, schema)
-                            .forEach(this::add);
+                            .forEach((type, column) -> add(
+                                    type,
+                                    new TableColumn(column.index(), column.heading(), column.field(), hasCommas)));
                 }
             } catch (RequestException e) {
                 refused.set(i);

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -75,7 +74,7 @@ public final class TableImport {
             throw new InputException(name + " has no row of headings; put the names of fields of "
                     + place.type().getFullName() + " above the columns");
         }
-        this.header = new TableHeader(top, place, types, schema, (problem, column) -> fault(top, column, problem));
+        this.header = new TableHeader(table, place, types, schema, (problem, column) -> fault(top, column, problem));
         if (header.pathColumn() < 0 && !place.isContainer()) {
             throw new InputException(path + " is not a container; name the container of the rows behind " + name
                     + ", or give them a column " + TableColumn.PATH);
@@ -96,10 +95,11 @@ public final class TableImport {
      * @throws InputException if the table has errors
      */
     public List<Edit> edits(InputListener listener) {
-        IntConsumer progress = listener.steps().apply("read");
+        Runnable found = listener.counter("read");
         RowPaths named = paths;
         List<TypedPath> nodes = new ArrayList<>();
         for (Row row : table.rows()) {
+            found.run();
             TypedPath node = named == null ? null : attempt(row, named.column(), () -> named.add(row));
             if (node != null) {
                 nodes.add(node);
@@ -109,9 +109,10 @@ public final class TableImport {
         }
         if (named != null) {
             Map<String, Message> present = read(nodes, named);
-            for (int i = 0; i < nodes.size(); i++) {
-                edit(nodes.get(i), present.remove(nodes.get(i).path().toString()), named);
-                progress.accept(i + 1);
+            Runnable checked = listener.counter("checked");
+            for (TypedPath node : nodes) {
+                edit(node, present.remove(node.path().toString()), named);
+                checked.run();
             }
         }
         faults.refuse(
@@ -181,6 +182,9 @@ public final class TableImport {
         }
         if (present == null) {
             added++;
+            if (!whole.isInitialized()) {
+                fault(row, -1, "a new node needs a value for " + String.join(", ", whole.findInitializationErrors()));
+            }
             edits.add(
                     PathDeclaration.of(schema, path).isContainer()
                             ? new Edit.Add(path.above().toString(), whole, false)
@@ -190,7 +194,9 @@ public final class TableImport {
         filled += values.filled();
         overwritten += values.overwritten();
         // Unchanged values are sent while a server takes that many rows, since they may rely on an unconfirmed commit.
-        Patch.Fields patch = values.patch(table.rows().size() <= Write.EDITS_MAX);
+        // A key is not: it may be all that the caller can read of the node.
+        Patch.Fields patch = values.patch(field -> table.rows().size() <= Write.EDITS_MAX
+                && !PathDeclaration.of(schema, path).keyFields().contains(field));
         if (!patch.names().isEmpty()) {
             edits.add(new Edit.Update(path.toString(), patch));
         }

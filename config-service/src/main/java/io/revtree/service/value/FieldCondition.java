@@ -82,6 +82,14 @@ public record FieldCondition(Operator operator, FieldAssignment operands) {
 
     /** Throws {@link RequestException} unless the operator and the value suit the type of a place. */
     void check(NestedValue place) {
+        // With such a slip, != would select every node.
+        if (operator != Operator.EQUAL
+                && operator != Operator.MATCHES
+                && (operands.value().startsWith("=")
+                        || (!place.isFree() && operands.value().matches("([\"']).*\\1")))) {
+            throw RequestException.unfit(operands.written() + ": write the value directly behind " + operator.symbol
+                    + ", without quotes or a further =");
+        }
         if (!operator.isEquality()) {
             Predicate<NestedValue> unused = ScalarComparison.of(this, place);
         } else if (!operands.isNull()) {

@@ -53,11 +53,11 @@ final class SearchedValue implements Predicate<Message> {
      */
     static Predicate<Message> of(FieldCondition condition, Descriptor type, Schema schema) {
         FieldAssignment wanted = condition.operands();
+        NestedValue empty = NodeValues.of(schema, DynamicMessage.getDefaultInstance(type));
+        NestedValue place = SearchedPath.declared(condition, empty, schema);
         if (condition.operator() == Operator.UNEQUAL) {
             return of(new FieldCondition(Operator.EQUAL, wanted), type, schema).negate();
         }
-        NestedValue empty = NodeValues.of(schema, DynamicMessage.getDefaultInstance(type));
-        NestedValue place = SearchedPath.declared(condition, empty, schema);
         FieldDescriptor field = place.field();
         if (condition.operator() != Operator.EQUAL
                 || wanted.path().steps().size() > 1
