@@ -193,6 +193,13 @@ class TablesTest {
     }
 
     @Test
+    void anImportShowsItsProgress() {
+        revtree.withConstantProgress();
+
+        assertThat(load(PLAIN).err()).contains("2 rows read", "2 rows checked");
+    }
+
+    @Test
     void rowsWithoutKeysFillOnlyAnEmptyList() {
         assertThat(load("asn\n2\n1\n", "/peers").code()).isZero();
 

@@ -148,7 +148,11 @@ final class HttpApi extends Handler.Abstract {
         } else if (READS.contains(call.method())) {
             limits.reads().run(work, refuse);
         } else {
-            RequestLimit places = route.path().equals(AgentResource.CALL) ? limits.arrivingAgents() : limits.writes();
+            RequestLimit places = switch (route.path()) {
+                case AgentResource.CALL -> limits.arrivingAgents();
+                case Routes.TABLE -> limits.reads();
+                default -> limits.writes();
+            };
             call.receive(() -> places.run(work, refuse));
         }
     }

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -247,6 +248,14 @@ class BulkEditTest {
         root.confirmations().rollback(id.toString());
 
         assertThat(vlans()).containsExactly(9, 2, 3);
+    }
+
+    @Test
+    void theNumberOfRegularExpressionsIsBounded() {
+        List<String> many = IntStream.range(0, 17).mapToObj(i -> "id~o|" + i).toList();
+
+        assertThatThrownBy(() -> network.write(Write.Edits.of(inPorto().edit()).selecting(many)))
+                .hasMessageContaining("at most 16");
     }
 
     @Test

@@ -27,6 +27,9 @@ public final class Routes {
     /** The name of all paths that lead nowhere. */
     public static final String OTHER = "other";
 
+    /** A read with a body. Its clients can be slow, so it must not take the places of commits. */
+    public static final String TABLE = "/v1/table";
+
     public static final String METRICS = "/metrics";
 
     /** Paths that are answered before a login. */
@@ -60,7 +63,7 @@ public final class Routes {
                 new Route("GET", "/v1/state", READ, StateResource::state),
                 new Route("GET", "/v1/exists", READ, StateResource::exists),
                 new Route("GET", "/v1/keys", READ, StateResource::keys),
-                new Route("POST", "/v1/table", READ, TableResource::reply),
+                new Route("POST", TABLE, READ, TableResource::reply),
                 new Route("GET", "/v1/violations", READ, RulesResource::violations),
                 new Route("GET", "/v1/references", READ, RulesResource::references),
                 new Route("GET", "/v1/schema", READ, SchemaResource::reply),

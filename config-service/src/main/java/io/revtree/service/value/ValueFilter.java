@@ -17,6 +17,9 @@ import java.util.function.Predicate;
 /** The test of a search: a node passes if it meets all conditions. The value {@code null} means unset. Used by one thread. */
 public final class ValueFilter implements Predicate<Message> {
 
+    /** A regular expression of a few characters can take 100 KB once it is compiled. */
+    private static final int EXPRESSIONS_MAX = 16;
+
     /** The tests by the full name of a type. A type that lacks a field, or cannot have a value, has none. */
     private final Map<String, List<Predicate<Message>>> tests = new HashMap<>();
 
@@ -28,6 +31,14 @@ public final class ValueFilter implements Predicate<Message> {
      */
     public ValueFilter(List<String> conditions, List<Descriptor> types, Schema schema, JsonCodec json) {
         List<String> distinct = conditions.stream().distinct().toList();
+        if (distinct.stream()
+                        .filter(each -> each.startsWith(
+                                "~", FieldCondition.withoutValue(each).length()))
+                        .count()
+                > EXPRESSIONS_MAX) {
+            throw RequestException.malformed(
+                    "a search takes at most " + EXPRESSIONS_MAX + " regular expressions; combine them");
+        }
         RequestException refusal = null;
         long fieldsMost = -1;
         for (Descriptor type : types) {
