@@ -41,6 +41,7 @@
     <module>store-redis</module>
     <module>store-cassandra</module>
     <module>store-consul</module>
+    <module>store-postgres</module>
     <module>store-etcd</module>
     <module>store-http</module>
     <module>config-core</module>
@@ -78,6 +79,8 @@
     <version.fastcsv>4.4.0</version.fastcsv>
     <!-- The newest one of which grpc-servlet-jakarta is to be had. All modules of gRPC must have one version. -->
     <version.grpc>1.81.0</version.grpc>
+    <version.hikaricp>7.1.0</version.hikaricp>
+    <version.pgjdbc>42.7.15</version.pgjdbc>
     <version.gson>2.14.0</version.gson>
     <version.guava>33.6.0-jre</version.guava>
     <version.h2>2.4.240</version.h2>
@@ -236,6 +239,11 @@
       <dependency>
         <groupId>io.revtree</groupId>
         <artifactId>store-consul</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
+        <artifactId>store-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -457,6 +465,16 @@
         <groupId>org.kiwiproject</groupId>
         <artifactId>consul-client</artifactId>
         <version>${version.consul-client}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${version.pgjdbc}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>${version.hikaricp}</version>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>

@@ -80,6 +80,10 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>store-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-etcd</artifactId>
     </dependency>
     <dependency>

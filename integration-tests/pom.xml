@@ -107,6 +107,11 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>store-postgres</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-etcd</artifactId>
       <scope>test</scope>
     </dependency>
@@ -330,6 +335,36 @@
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>etcd</revtree.it.topology>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>postgres</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <reportNameSuffix>postgres</reportNameSuffix>
+              <includes>
+                <include>${suites.engine}</include>
+              </includes>
+              <systemPropertyVariables>
+                <revtree.it.topology>postgres</revtree.it.topology>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>postgres-pgbouncer</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <reportNameSuffix>postgres-pgbouncer</reportNameSuffix>
+              <includes>
+                <include>${suites.engine}</include>
+              </includes>
+              <systemPropertyVariables>
+                <revtree.it.topology>postgres-pgbouncer</revtree.it.topology>
               </systemPropertyVariables>
             </configuration>
           </execution>

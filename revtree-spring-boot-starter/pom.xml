@@ -57,6 +57,11 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>store-postgres</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>config-metrics</artifactId>
       <exclusions>
         <exclusion>

@@ -81,6 +81,11 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>store-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>store-etcd</artifactId>
         <version>${project.version}</version>
       </dependency>

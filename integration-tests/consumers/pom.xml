@@ -21,6 +21,7 @@
     <module>all-reversed</module>
     <module>boot-3-redis</module>
     <module>boot-3-cassandra</module>
+    <module>boot-3-postgres</module>
     <module>boot-4-redis</module>
     <module>boot-4-cassandra</module>
     <module>modules</module>

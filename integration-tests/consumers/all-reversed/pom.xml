@@ -13,7 +13,7 @@
   <artifactId>all-reversed</artifactId>
 
   <properties>
-    <urls>rocksdb:${project.build.directory}/{tree} ${redis} ${redis}?client=lettuce ${cassandra} ${consul} ${etcd}</urls>
+    <urls>rocksdb:${project.build.directory}/{tree} ${redis} ${redis}?client=lettuce ${cassandra} ${consul} ${etcd} ${postgres}</urls>
   </properties>
 
   <dependencyManagement>
@@ -53,6 +53,10 @@
     <dependency>
       <groupId>io.revtree</groupId>
       <artifactId>store-consul</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>store-postgres</artifactId>
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>

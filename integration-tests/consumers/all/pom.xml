@@ -13,7 +13,7 @@
   <artifactId>all</artifactId>
 
   <properties>
-    <urls>rocksdb:${project.build.directory}/{tree} ${redis} ${redis}?client=lettuce ${cassandra} ${consul} ${etcd}</urls>
+    <urls>rocksdb:${project.build.directory}/{tree} ${redis} ${redis}?client=lettuce ${cassandra} ${consul} ${etcd} ${postgres}</urls>
   </properties>
 
   <dependencies>
@@ -25,6 +25,11 @@
     <dependency>
       <groupId>io.revtree</groupId>
       <artifactId>store-consul</artifactId>
+      <version>${revtree.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>store-postgres</artifactId>
       <version>${revtree.version}</version>
     </dependency>
     <dependency>

@@ -28,6 +28,7 @@ class ErrorTextsTest {
             "EtcdFaults",
             "ErrorReply",
             "JedisChannel",
+            "PostgresFaults",
             "RedisFaults",
             "RocksDbFaults",
             "ErrorReporter", // picocli

@@ -63,8 +63,9 @@ class RunnableJarIT {
                     .matches("[0-9a-f]{64}\n");
         }
         assertThat(run(List.of("log", "--store", "pigeon:")).err())
-                .contains("cassandra, consul, consuls, etcd, etcds, http, https, memory, redis, redis-cluster,"
-                        + " redis-sentinel, rediss, rocksdb");
+                .contains(
+                        "cassandra, consul, consuls, etcd, etcds, http, https, memory, postgres, postgresql, redis, redis-cluster,"
+                                + " redis-sentinel, rediss, rocksdb");
         try (Socket reserved = new Socket()) { // refuses connections, and keeps other servers from its port
             reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             assertEveryClientIsRefusedAt("127.0.0.1:" + reserved.getLocalPort());
@@ -75,6 +76,7 @@ class RunnableJarIT {
         for (String url : List.of(
                 "redis://" + nobody + "/t",
                 "consul://" + nobody + "/t",
+                "postgresql://" + nobody + "/t",
                 "etcd://" + nobody + "/t",
                 "cassandra://" + nobody + "/t?dc=here")) {
             ProgramRun refused = run(List.of("log", "--store", url));

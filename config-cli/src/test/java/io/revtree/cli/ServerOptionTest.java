@@ -239,8 +239,8 @@ class ServerOptionTest {
         assertThat(Files.readAllLines(log).stream().map(line -> line.split(" ", 2)[0]))
                 .contains("io.revtree.service.client.ServerClient")
                 .doesNotContain("io.revtree.ConfigRoot", "io.revtree.store.KvStores")
-                .filteredOn(name ->
-                        name.matches("(io.revtree.store.(memory|rocksdb|redis|cassandra|consul|etcd)|io.revtree.server"
+                .filteredOn(name -> name.matches(
+                        "(io.revtree.store.(memory|rocksdb|redis|cassandra|consul|etcd|postgres)|io.revtree.server"
                                 + "|org.rocksdb|redis|com.datastax|io.grpc|io.netty|org.eclipse.jetty)\\..*"))
                 .isEmpty();
     }

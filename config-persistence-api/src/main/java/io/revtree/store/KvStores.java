@@ -30,6 +30,8 @@ public final class KvStores {
             Map.entry("cassandra", "store-cassandra"),
             Map.entry("consul", "store-consul"),
             Map.entry("consuls", "store-consul"),
+            Map.entry("postgres", "store-postgres"),
+            Map.entry("postgresql", "store-postgres"),
             Map.entry("etcd", "store-etcd"),
             Map.entry("etcds", "store-etcd"));
 

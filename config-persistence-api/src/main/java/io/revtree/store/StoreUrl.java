@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreUrl {
 
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*");
-    private static final Pattern OPTION_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9-]*");
+    private static final Pattern OPTION_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
     private static final BitSet PLAIN = new BitSet();
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.revtree.ConfigRoot;
 import io.revtree.it.UrlOptions;
+import io.revtree.it.postgres.PlainPostgres;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Resp;
 import io.revtree.it.stand.Server;
@@ -47,7 +48,8 @@ class FaultsIT {
     /**
      * Topologies of several servers that clients reach only through their URL, so that a proxy can cut off one writer.
      */
-    private static final Set<Topology> BY_URL = Set.of(Topology.CONSUL_THREE_ACL, Topology.ETCD_THREE);
+    private static final Set<Topology> BY_URL = Set.of(
+            Topology.CONSUL_THREE_ACL, Topology.ETCD_THREE, Topology.POSTGRES_PGBOUNCER, Topology.POSTGRES_STANDBY);
 
     private static final long SEED = Long.getLong("revtree.seed", 1);
     private static final int ROUNDS = Integer.getInteger("revtree.it.rounds", LONG ? 5 : 1);
@@ -81,7 +83,10 @@ class FaultsIT {
                 "CONSUL",
                 "CONSUL_THREE_ACL",
                 "ETCD",
-                "ETCD_THREE"
+                "ETCD_THREE",
+                "POSTGRES",
+                "POSTGRES_PGBOUNCER",
+                "POSTGRES_STANDBY"
             })
     void everyAcknowledgedCommitIsThereOnceAndAllWritersContinue(Topology topology) throws Exception {
         assumeTrue(
@@ -119,6 +124,10 @@ class FaultsIT {
                     if (topology == Topology.REDIS) {
                         fill(nodes.get(0), writers);
                     }
+                }
+                if (topology == Topology.POSTGRES_STANDBY) {
+                    PlainPostgres.failOver(servers);
+                    writers.awaitAll(SOME);
                 }
                 check(topology, what, url, writers.end());
             }

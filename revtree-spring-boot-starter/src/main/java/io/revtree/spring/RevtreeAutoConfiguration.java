@@ -12,7 +12,10 @@ import io.revtree.status.Confirmations;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import io.revtree.store.StoreUrl;
+import io.revtree.store.postgres.PostgresStoreProvider;
 import java.nio.file.Path;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -25,6 +28,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /** Opens the tree that {@code revtree.url} and {@code revtree.root-type} name, and creates it if there is none. */
 @AutoConfiguration
@@ -48,8 +52,24 @@ public final class RevtreeAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    KvStore revtreeStore(RevtreeConnectionDetails details) {
-        return KvStores.open(details.url());
+    KvStore revtreeStore(RevtreeConnectionDetails details, ObjectProvider<DataSource> dataSources) {
+        String text = details.url();
+        StoreUrl url = StoreUrl.parse(text);
+        boolean usesDataSource = url.scheme().matches("postgres(ql)?")
+                && !url.hasAuthority()
+                && ClassUtils.isPresent(
+                        "io.revtree.store.postgres.PostgresStoreProvider",
+                        getClass().getClassLoader());
+        if (!usesDataSource) {
+            return KvStores.open(text);
+        }
+        DataSource dataSource = dataSources.getIfUnique();
+        if (dataSource == null) {
+            throw new InvalidStoreUrlException(
+                    url + " names no server, and the application has no single or primary DataSource;"
+                            + " define one, or write postgresql://USER@HOST/DATABASE?tree=NAME");
+        }
+        return PostgresStoreProvider.open(url, dataSource);
     }
 
     @Bean

@@ -156,6 +156,8 @@ class RevtreeAutoConfigurationTest {
                 .contains("revtree.root-type is not set");
         assertThat(explanation(application.withPropertyValues("revtree.url=rocksdb:x")))
                 .contains("rocksdb");
+        assertThat(explanation(application.withPropertyValues("revtree.url=postgresql:?tree=x")))
+                .contains("no single or primary DataSource");
     }
 
     @Configuration(proxyBeanMethods = false)

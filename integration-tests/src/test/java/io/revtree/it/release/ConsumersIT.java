@@ -33,7 +33,7 @@ class ConsumersIT {
     private static final int LAST_LINES = 20;
 
     /** The projects of a short run. */
-    private static final String ONE_OF_EACH_KIND = "all,boot-4-redis,modules,protobuf-3";
+    private static final String ONE_OF_EACH_KIND = "all,boot-3-postgres,boot-4-redis,modules,protobuf-3";
 
     /** Jars, POMs and SBOMs, with their signatures and checksums, and Maven's lists of versions. */
     private static final String PUBLISHED =
@@ -73,7 +73,8 @@ class ConsumersIT {
         }
         command.add("-Drevtree.repository=" + published);
         command.add("-Drevtree.version=" + version(published));
-        for (Topology topology : List.of(Topology.REDIS, Topology.CASSANDRA, Topology.CONSUL, Topology.ETCD)) {
+        for (Topology topology :
+                List.of(Topology.REDIS, Topology.CASSANDRA, Topology.CONSUL, Topology.ETCD, Topology.POSTGRES)) {
             command.add("-D" + topology.label() + "=" + Stand.shared(topology).url("{tree}"));
         }
         Path log = folder.resolve("log");

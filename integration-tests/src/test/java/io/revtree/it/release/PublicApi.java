@@ -11,6 +11,7 @@ import io.revtree.store.cassandra.CassandraStoreProvider;
 import io.revtree.store.consul.ConsulStoreProvider;
 import io.revtree.store.etcd.EtcdStoreProvider;
 import io.revtree.store.http.HttpStoreProvider;
+import io.revtree.store.postgres.PostgresStoreProvider;
 import io.revtree.store.redis.RedisStoreProvider;
 import io.revtree.store.rocksdb.RocksDbStoreProvider;
 import io.revtree.store.tck.KvStoreContract;
@@ -44,6 +45,7 @@ final class PublicApi {
             ConsulStoreProvider.class,
             EtcdStoreProvider.class,
             HttpStoreProvider.class,
+            PostgresStoreProvider.class,
             RedisStoreProvider.class,
             RocksDbStoreProvider.class,
             Reconciler.class,

@@ -32,6 +32,10 @@ final class ContainerNode extends Node {
                 .withEnv(launch.environment())
                 .withCommand(command.toArray(String[]::new))
                 .waitingFor(new Unawaited());
+        if (launch.engine().isConfined()) {
+            container.withCreateContainerCmdModifier(
+                    create -> create.withUser("nobody").withEntrypoint("env"));
+        }
         launch.files()
                 .forEach((name, content) ->
                         container.withCopyToContainer(Transferable.of(content), launch.home() + "/" + name));

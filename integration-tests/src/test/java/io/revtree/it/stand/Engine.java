@@ -7,7 +7,9 @@ enum Engine {
     REDIS("redis", "7.4", "redis-server", "/data"),
     CASSANDRA("cassandra", "5.0", "cassandra", "/var/lib/cassandra"),
     CONSUL("hashicorp/consul", "1.21", "consul", "/consul/data"),
-    ETCD("quay.io/coreos/etcd", "v3.5.21", "etcd", "/etcd-data");
+    ETCD("quay.io/coreos/etcd", "v3.5.21", "etcd", "/etcd-data"),
+    POSTGRES("postgres", "15", "sh", "/tmp"),
+    PGBOUNCER("ghcr.io/cloudnative-pg/pgbouncer", "1.24.1", "pgbouncer", "/tmp");
 
     private final String repository;
     private final String version;
@@ -42,6 +44,11 @@ enum Engine {
         return image.indexOf(':', image.lastIndexOf('/') + 1) > 0
                 ? image
                 : image + ":" + Settings.of(label() + ".version", version);
+    }
+
+    /** Returns whether it must run in a container, as another user than root. A signal would reach only one of PostgreSQL's processes. */
+    boolean isConfined() {
+        return this == POSTGRES || this == PGBOUNCER;
     }
 
     String program() {

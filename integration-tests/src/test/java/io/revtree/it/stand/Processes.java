@@ -26,6 +26,9 @@ final class Processes implements Machine {
     @Override
     public Node create(Launch launch) throws MissingServerException {
         try {
+            if (launch.engine().isConfined()) {
+                throw new MissingServerException(launch.engine().label() + " runs only in a container");
+            }
             List<String> command = new ArrayList<>();
             if (launch.engine() == Engine.CASSANDRA) {
                 command.addAll(CassandraJvm.command(launch));

@@ -98,6 +98,9 @@ public final class Stand {
                     case CONSUL_THREE_ACL -> Consul.threeWithToken(group);
                     case ETCD -> Etcd.members(group, 1);
                     case ETCD_THREE -> Etcd.members(group, 3);
+                    case POSTGRES -> Postgres.one(group);
+                    case POSTGRES_PGBOUNCER -> Postgres.behindPgBouncer(group);
+                    case POSTGRES_STANDBY -> Postgres.withStandby(group);
                 }
                 return group;
             } catch (MissingServerException | Error e) {

@@ -27,7 +27,13 @@ public enum Topology {
     /** One member. */
     ETCD,
     /** Three members. */
-    ETCD_THREE;
+    ETCD_THREE,
+    /** One server that requires a password. */
+    POSTGRES,
+    /** The same server behind PgBouncer in transaction mode. */
+    POSTGRES_PGBOUNCER,
+    /** A primary and a synchronous standby. */
+    POSTGRES_STANDBY;
 
     /** Name in properties, reports and skipped tests, such as {@code redis-cluster}. */
     public String label() {

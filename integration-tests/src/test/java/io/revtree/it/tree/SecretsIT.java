@@ -110,6 +110,15 @@ class SecretsIT {
         }
     }
 
+    @Test
+    @DisplayName("PostgreSQL")
+    void postgresLeaksNoSecret() throws Exception {
+        String url = Stand.shared(Topology.POSTGRES).url(tree);
+        String password = String.valueOf(StoreUrl.parse(url).password());
+        assertNoSecretIsPrinted(
+                "postgres", password, url, url.replace(password, WRONG), url.replace("/postgres?", "/atlantis?"));
+    }
+
     private void assertNoSecretIsPrinted(String engine, String secret, String... urls)
             throws IOException, InterruptedException {
         Path log = Files.createFile(folder.resolve("log"));

@@ -34,7 +34,8 @@ class TlsIT {
     }
 
     @ParameterizedTest(name = "on {0}")
-    @EnumSource(names = {"REDIS_TLS_ACL", "REDIS_MUTUAL_TLS", "CASSANDRA", "CASSANDRA_THREE", "CONSUL", "ETCD"})
+    @EnumSource(
+            names = {"REDIS_TLS_ACL", "REDIS_MUTUAL_TLS", "CASSANDRA", "CASSANDRA_THREE", "CONSUL", "ETCD", "POSTGRES"})
     void aTreeCanBeWrittenReadAndWatchedOverTls(Topology topology) {
         String url = url(topology);
         try (KvStore store = KvStores.open(url);
@@ -51,7 +52,8 @@ class TlsIT {
     }
 
     @ParameterizedTest(name = "on {0}")
-    @EnumSource(names = {"REDIS_TLS_ACL", "REDIS_MUTUAL_TLS", "CASSANDRA", "CASSANDRA_THREE", "CONSUL", "ETCD"})
+    @EnumSource(
+            names = {"REDIS_TLS_ACL", "REDIS_MUTUAL_TLS", "CASSANDRA", "CASSANDRA_THREE", "CONSUL", "ETCD", "POSTGRES"})
     void aServerWithAnUntrustedAuthorityIsRefusedAndNamed(Topology topology) {
         String url = topology.name().startsWith("CASSANDRA")
                 ? url(topology).replaceFirst("ca=[^&]*", "tls=true")

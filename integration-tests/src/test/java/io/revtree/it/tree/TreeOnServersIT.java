@@ -43,7 +43,7 @@ class TreeOnServersIT {
 
     private static final int RACES = 6;
     private static final Set<Topology> ONE_OF_EACH_ENGINE =
-            Set.of(Topology.REDIS, Topology.CASSANDRA, Topology.CONSUL, Topology.ETCD);
+            Set.of(Topology.REDIS, Topology.CASSANDRA, Topology.CONSUL, Topology.ETCD, Topology.POSTGRES);
     private static final List<String> HOSTILE = List.of(
             "",
             " ",

@@ -3,6 +3,7 @@ package io.revtree.cli.admin.reconcile;
 import io.revtree.store.StoreUrl;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The environment variables that a program of the user inherits: all but those that lead to the store or to the key. */
 public final class ProgramEnvironment {
@@ -22,6 +23,9 @@ public final class ProgramEnvironment {
                 inherited.keySet().removeIf(name -> name.startsWith(prefix));
             }
         });
+        if (url.scheme().startsWith("postgres")) {
+            inherited.keySet().removeAll(Set.of("PGPASSWORD", "PGPASSFILE", "PGSSLKEY"));
+        }
         return inherited;
     }
 }

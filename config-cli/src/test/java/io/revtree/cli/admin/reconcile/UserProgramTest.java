@@ -194,5 +194,8 @@ class UserProgramTest {
         assertThat(ProgramEnvironment.of(own, "etcd://me:${env:PASS}@localhost/a"))
                 .containsOnlyKeys("HOME", "ETCDCTL_USER");
         assertThat(ProgramEnvironment.of(own, "etcd:a")).containsOnlyKeys("HOME", "PASS");
+        assertThat(ProgramEnvironment.of(Map.of("PGPASSWORD", "p"), "postgresql://me@db/a"))
+                .isEmpty();
+        assertThat(ProgramEnvironment.of(Map.of("PGPASSWORD", "p"), "memory:")).hasSize(1);
     }
 }

@@ -1,0 +1,167 @@
+package io.revtree.it.postgres;
+
+import java.util.UUID;
+import static io.revtree.it.Blobs.bytes;
+import static io.revtree.it.postgres.PlainPostgres.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.revtree.it.Blobs;
+import io.revtree.it.Together;
+import io.revtree.it.UrlOptions;
+import io.revtree.it.stand.Stand;
+import io.revtree.it.stand.Topology;
+import io.revtree.it.stand.Trace;
+import io.revtree.store.BlobId;
+import io.revtree.store.HostPort;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import io.revtree.store.StoreException;
+import io.revtree.store.StoreUrl;
+import io.revtree.store.postgres.PostgresStoreProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("PostgreSQL store, logins, rights and data sources")
+class PostgresSetUpIT {
+
+    private final String name = "t" + UUID.randomUUID().toString().replace("-", "");
+
+    private String url() {
+        return UrlOptions.with(Stand.shared(Topology.POSTGRES).url(name), "connectTimeout=1m&requestTimeout=1m");
+    }
+
+    private static String as(String login, String url) {
+        return "postgres://" + login + url.substring(url.indexOf('@'));
+    }
+
+    private static void assertWorks(KvStore opened) {
+        try (KvStore store = opened) {
+            String ref = "tags/\u6a39/" + UUID.randomUUID();
+            Map<BlobId, byte[]> blobs = Blobs.of(0, 2, 10);
+            assertThat(store.publish(blobs, ref, null, bytes("x"))).isTrue();
+            store.deleteBlobs(blobs.keySet(), store.moment());
+            assertThat(store.listRefs("tags/")).containsKey(ref);
+        }
+    }
+
+    @Test
+    void aUserWhoMayNotCreateTablesIsToldStatementsThatSuffice() {
+        String schema = "\"Net's \"\"" + name + "\"\"?\"";
+        run(
+                url(),
+                "CREATE USER %1$s PASSWORD 'x'; CREATE SCHEMA %2$s; GRANT USAGE ON SCHEMA %2$s TO %1$s"
+                        .formatted(name, schema));
+        String limited = as(name + ":x", url()) + "&schema=" + StoreUrl.encode("Net's \"" + name + "\"?");
+
+        Throwable refusal = catchThrowable(() -> KvStores.open(limited));
+        assertThat(refusal).isExactlyInstanceOf(StoreException.class).hasMessageContaining("permission denied");
+
+        run(url(), String.valueOf(refusal.getMessage()).split("\n", 2)[1].replace("the_user", name));
+        assertWorks(KvStores.open(limited));
+    }
+
+    @Test
+    void storesThatStartTogetherCreateTheTablesInADatabaseWithUnusualDefaults() {
+        run(url(), "CREATE DATABASE " + name + " TEMPLATE template0 ENCODING LATIN1 LOCALE 'C'");
+        run(url(), "ALTER DATABASE " + name + " SET default_transaction_isolation = serializable");
+
+        Together.forEach(
+                Collections.nCopies(6, url().replace("/postgres?", "/" + name + "?")),
+                url -> assertWorks(KvStores.open(url)));
+    }
+
+    @Test
+    void aWrongPasswordOrDatabaseIsNotATemporaryFault() {
+        assertThatThrownBy(() -> KvStores.open(as(name + ":wrong", url().replace(name, "any"))))
+                .isExactlyInstanceOf(StoreException.class)
+                .hasMessageContainingAll("127.0.0.1:", "password authentication failed", "PGPASSWORD")
+                .satisfies(e -> assertThat(Trace.of(e)).doesNotContain(name));
+        assertThatThrownBy(() -> KvStores.open(url().replace("/postgres?", "/atlantis?")))
+                .isExactlyInstanceOf(StoreException.class)
+                .hasMessageContaining("database \"atlantis\" does not exist");
+    }
+
+    @Test
+    void theLineOfEachHostInPgpassCountsAndIsReadAtEachLogin(@TempDir Path folder) throws IOException {
+        run(url(), "CREATE USER " + name + " SUPERUSER PASSWORD 'first'");
+        HostPort host = StoreUrl.parse(url()).hosts(5432).get(0);
+        Path file = Files.writeString(folder.resolve("pgpass"), host + ":postgres:" + name + ":first\n");
+        System.setProperty("org.postgresql.pgpassfile", file.toString());
+        try (KvStore store = KvStores.open(as(name, url()).replace("@", "@localhost:" + host.port() + ","))) {
+            run(url(), "ALTER USER " + name + " PASSWORD 'second'");
+            run(url(), "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE usename = '" + name + "'");
+            Files.writeString(file, "*:*:*:" + name + ":second\n");
+
+            assertThat(store.listRefs("")).isEmpty();
+        } finally {
+            System.clearProperty("org.postgresql.pgpassfile");
+        }
+    }
+
+    @Test
+    void aCertificateLogsInAndSslmodeDecidesWhatIsVerified() {
+        run(url(), "DROP USER IF EXISTS client; CREATE USER client SUPERUSER");
+        String verified = as(
+                        "client", String.valueOf(Stand.shared(Topology.POSTGRES).urlOverTls(name)))
+                .replace("&ca=", "&connectTimeout=1m&requestTimeout=1m&sslrootcert=");
+        // The same server, under a name that its certificate lacks.
+        String otherName = verified.replace("127.0.0.1", "127.1");
+        String otherAuthority = verified.replace("ca.crt", "client.crt");
+
+        assertWorks(KvStores.open(verified));
+        assertWorks(KvStores.open(UrlOptions.with(otherName, "sslmode=verify-ca")));
+        assertWorks(KvStores.open(UrlOptions.with(UrlOptions.without(verified, "sslrootcert"), "sslmode=require")));
+        for (String refused : List.of(otherName, UrlOptions.with(otherAuthority, "sslmode=require"))) {
+            assertThatThrownBy(() -> KvStores.open(refused))
+                    .isExactlyInstanceOf(StoreException.class)
+                    .hasMessageContaining("sslrootcert");
+        }
+    }
+
+    @Test
+    void aPoolOfTheApplicationNeedsNoAutoCommitAndIsLeftAsItWas() throws SQLException {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setDataSource(PlainPostgres.dataSource(url()));
+            pool.setMaximumPoolSize(1);
+            pool.setAutoCommit(false);
+            pool.setSchema("public"); // begins a transaction
+
+            assertWorks(PostgresStoreProvider.open(StoreUrl.parse("postgresql:?requestTimeout=1m&tree=" + name), pool));
+
+            assertThat(run(url(), "SELECT count(*) FROM revtree_refs WHERE tree = '" + name + "'"))
+                    .isEqualTo("1");
+            try (Connection connection = pool.getConnection();
+                    ResultSet setting = connection.createStatement().executeQuery("SHOW statement_timeout")) {
+                setting.next();
+                assertThat(setting.getString(1)).isEqualTo("0");
+            }
+        }
+    }
+
+    @Test
+    void aTransactionOfTheApplicationIsNotCommitted() {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setDataSource(PlainPostgres.dataSource(url()));
+            pool.setMaximumPoolSize(1);
+            pool.setAutoCommit(false);
+            pool.setConnectionInitSql("CREATE TABLE " + name + " ()");
+
+            assertThatThrownBy(() -> PostgresStoreProvider.open(StoreUrl.parse("postgresql:"), pool))
+                    .hasMessageContaining("uncommitted changes");
+            assertThat(run(url(), "SELECT to_regclass('" + name + "') IS NULL")).isEqualTo("t");
+        }
+    }
+}

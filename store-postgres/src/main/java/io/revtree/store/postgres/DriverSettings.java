@@ -1,0 +1,149 @@
+package io.revtree.store.postgres;
+
+import io.revtree.store.HostPort;
+import io.revtree.store.InvalidStoreUrlException;
+import io.revtree.store.StoreOption;
+import io.revtree.store.StoreUrl;
+import io.revtree.store.TlsSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of pgjdbc for a store's URL, completed by the environment variables of psql. Thread-safe. */
+final class DriverSettings {
+
+    /** The parameters of libpq that URLs commonly have. */
+    static final List<StoreOption> OPTIONS = Stream.of(
+                    "sslmode",
+                    "sslrootcert",
+                    "sslcert",
+                    "sslkey",
+                    "channel_binding",
+                    "application_name",
+                    "target_session_attrs")
+            .map(name -> new StoreOption(name, "as in libpq", null))
+            .toList();
+
+    private static final int PORT = 5432;
+    private static final Map<String, String> TLS_ALIASES =
+            Map.of("ca", "sslrootcert", "cert", "sslcert", "key", "sslkey");
+
+    private final StoreUrl url;
+    private final Duration connectTimeout;
+    private final Function<String, @Nullable String> environment;
+    private final List<HostPort> hosts;
+    private final String database;
+
+    DriverSettings(StoreUrl url, Duration connectTimeout, Function<String, @Nullable String> environment) {
+        this.url = url;
+        this.connectTimeout = connectTimeout;
+        this.environment = environment;
+        hosts = url.hosts(PORT);
+        if (!url.path().matches("/[^/]+")) {
+            throw new InvalidStoreUrlException(url + " is not written postgresql://USER@HOST/DATABASE?tree=NAME");
+        }
+        database = url.path().substring(1);
+        // Mistakes are reported here, and not as failures to connect.
+        String unusedTarget = choice("target_session_attrs", "primary", "primary", "read-write", "any");
+        TlsSettings unusedFiles = PostgresTls.settings(properties());
+    }
+
+    List<HostPort> hosts() {
+        return hosts;
+    }
+
+    String jdbcUrl(HostPort host) {
+        return "jdbc:postgresql://" + host + "/" + StoreUrl.encode(database);
+    }
+
+    /** Returns the settings for one login. Secrets are read each time, so they can be rotated. Without a password, the driver reads .pgpass. */
+    Properties properties() {
+        Properties properties = new Properties();
+        properties.put("user", orVariable(url.user(), "PGUSER").orElse(System.getProperty("user.name")));
+        orVariable(url.password(), "PGPASSWORD").ifPresent(password -> properties.put("password", password));
+        properties.put("ApplicationName", url.option("application_name", "revtree"));
+        properties.put("channelBinding", choice("channel_binding", "prefer", "disable", "prefer", "require"));
+        properties.put("targetServerType", "primary");
+        properties.put("hostRecheckSeconds", "0");
+        // A pooler such as PgBouncer may give each transaction another session, which lacks the prepared statements.
+        properties.put("prepareThreshold", "0");
+        properties.put("tcpKeepAlive", "true");
+        String seconds = String.valueOf(connectTimeout.plusMillis(999).toSeconds());
+        properties.put("connectTimeout", seconds);
+        properties.put("socketTimeout", seconds);
+        properties.put("sslResponseTimeout", String.valueOf(connectTimeout.toMillis()));
+        addTls(properties);
+        return properties;
+    }
+
+    private void addTls(Properties properties) {
+        Map<String, String> files = new TreeMap<>();
+        for (StoreOption option : TlsSettings.options()) {
+            Optional.ofNullable(url.option(option.name()))
+                    .or(() ->
+                            Optional.ofNullable(TLS_ALIASES.get(option.name())).flatMap(this::parameter))
+                    .ifPresent(value -> files.put(option.name(), value));
+        }
+        boolean namesAuthority = files.containsKey("ca");
+        String mode = choice(
+                "sslmode",
+                namesAuthority ? "verify-full" : "prefer",
+                "disable",
+                "allow",
+                "prefer",
+                "require",
+                "verify-ca",
+                "verify-full");
+        Path usual = Path.of(System.getProperty("user.home"), ".postgresql", "root.crt");
+        if (!namesAuthority && mode.matches("require|verify-.*") && Files.exists(usual)) {
+            files.put("ca", usual.toString());
+        }
+        boolean verifies = files.containsKey("ca") || mode.startsWith("verify-");
+        files.remove("ca", "system");
+        if (verifies && !files.containsKey("ca") && !mode.equals("verify-full")) {
+            // Anybody can get a certificate from a public authority, so only the name in it proves something.
+            throw new InvalidStoreUrlException("sslmode " + mode + " of " + url
+                    + " needs a file as sslrootcert; name one, or write sslmode=verify-full");
+        }
+        properties.put("sslmode", mode);
+        PostgresTls.select(properties, files, verifies);
+    }
+
+    private String choice(String name, String standard, String... allowed) {
+        String value = parameter(name).orElse(standard);
+        if (!List.of(allowed).contains(value)) {
+            throw new InvalidStoreUrlException("option " + name + " of " + url + ", or else the variable "
+                    + variableOf(name) + ", has a value that the store does not support; write one of "
+                    + String.join(", ", allowed));
+        }
+        return value;
+    }
+
+    private Optional<String> parameter(String name) {
+        return orVariable(url.option(name), variableOf(name));
+    }
+
+    private static String variableOf(String parameter) {
+        return "PG" + parameter.replace("_", "").toUpperCase(Locale.ROOT);
+    }
+
+    private Optional<String> orVariable(@Nullable String given, String variable) {
+        return Optional.ofNullable(given == null || given.isEmpty() ? environment.apply(variable) : given)
+                .filter(value -> !value.isEmpty());
+    }
+
+    /** Returns the servers and the database, without secrets. */
+    @Override
+    public String toString() {
+        return url.toString().replaceAll("^[^/]*//(\\*+@)?|\\?.*", "");
+    }
+}

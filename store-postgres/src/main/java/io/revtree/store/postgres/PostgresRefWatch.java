@@ -1,0 +1,72 @@
+package io.revtree.store.postgres;
+
+import io.revtree.store.RefHints;
+import io.revtree.store.Registration;
+import io.revtree.store.StoreException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The source of a store's hints, which polls for the changes of other handles. {@code LISTEN} would be quicker, but PgBouncer drops
+ * notifications silently, and all transactions of a server that notify share one lock. Thread-safe.
+ */
+final class PostgresRefWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresRefWatch.class);
+
+    private final RefHints hints = new RefHints();
+    private final AtomicBoolean started = new AtomicBoolean();
+    private final Thread thread;
+    private volatile boolean closed;
+
+    /** Takes a query for a number that changes with any ref. */
+    PostgresRefWatch(Duration interval, LongSupplier version) {
+        thread = new Thread(() -> poll(interval, version), "revtree-postgres-watch");
+        thread.setDaemon(true);
+    }
+
+    Registration add(String prefix, Consumer<String> hint) {
+        Registration registration = hints.add(prefix, hint);
+        if (!started.getAndSet(true)) {
+            thread.start();
+        }
+        return registration;
+    }
+
+    /** Reports a change by this handle. */
+    void changed(String ref) {
+        hints.changed(ref);
+    }
+
+    private void poll(Duration interval, LongSupplier version) {
+        long seen = -1; // the first poll gives a hint, for changes since the registration
+        boolean failing = false;
+        while (!closed) {
+            try {
+                long current = version.getAsLong();
+                if (current != seen) {
+                    hints.anyChanged();
+                }
+                seen = current;
+                failing = false;
+            } catch (StoreException e) {
+                if (!failing && !closed) {
+                    LOG.warn("Changes of refs cannot be noticed until this is resolved: {}", e.getMessage());
+                }
+                failing = true;
+            }
+            LockSupport.parkNanos(interval.toNanos());
+        }
+    }
+
+    void close() {
+        closed = true;
+        hints.close();
+        thread.interrupt();
+    }
+}

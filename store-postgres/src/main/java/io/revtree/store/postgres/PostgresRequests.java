@@ -1,0 +1,169 @@
+package io.revtree.store.postgres;
+
+import io.revtree.store.ReadRetries;
+import io.revtree.store.StoreException;
+import io.revtree.store.postgres.Sql.RowReader;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+
+/**
+ * The sender of statements. Each takes one round trip, has a time limit, and leaves nothing in its session, which a pooler or the
+ * application may use next. Thread-safe.
+ */
+final class PostgresRequests {
+
+    /**
+     * The beginning of each transaction. A standby would answer reads with stale refs. Without a timeout in the server, abandoned
+     * statements that wait for a lock would use up the database's connections.
+     */
+    private static final String PREAMBLE = "SELECT pg_is_in_recovery(), set_config('statement_timeout', ?, true); ";
+
+    /** The client waits longer than the server, whose timeout has a known outcome. */
+    private static final long GRACE_MILLIS = 1_000;
+
+    private final ConnectionSource connections;
+    private final Duration timeout;
+    private final PostgresFaults faults;
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, PostgresRequests::daemon, new ThreadPoolExecutor.DiscardPolicy());
+    private volatile boolean hasConnected;
+
+    PostgresRequests(ConnectionSource connections, Duration timeout, PostgresFaults faults) {
+        this.connections = connections;
+        this.timeout = timeout;
+        this.faults = faults;
+        timer.setRemoveOnCancelPolicy(true);
+    }
+
+    /** Runs the first query of a store, which does not wait for an address that may be mistyped. */
+    <T> List<T> open(Sql query, RowReader<T> reader) {
+        return ReadRetries.open(timeout, remaining -> attempt(List.of(query), reader, remaining, true));
+    }
+
+    /** Runs a statement that can be repeated after a lost answer. */
+    <T> List<T> read(Sql query, RowReader<T> reader) {
+        return ReadRetries.read(timeout, remaining -> attempt(List.of(query), reader, remaining, true));
+    }
+
+    /** Runs statements on one connection, and returns the rows of the last. They are repeated only if the last certainly had no effect. */
+    <T> List<T> write(List<Sql> statements, RowReader<T> reader) {
+        return ReadRetries.read(timeout, remaining -> attempt(statements, reader, timeout, false));
+    }
+
+    private <T> List<T> attempt(List<Sql> statements, RowReader<T> reader, Duration limit, boolean repeatable) {
+        int sent = 0;
+        try (Connection connection = borrow()) {
+            boolean autoCommit = connection.getAutoCommit();
+            if (!autoCommit) {
+                refuseUncommittedWork(connection);
+                connection.setAutoCommit(true);
+            }
+            try {
+                List<T> rows = List.of();
+                while (sent < statements.size()) {
+                    rows = execute(connection, statements.get(sent++), reader, limit);
+                }
+                return rows;
+            } finally {
+                if (!autoCommit && !connection.isClosed()) {
+                    connection.setAutoCommit(false);
+                }
+            }
+        } catch (SQLException e) {
+            if (PostgresFaults.hasLostPrimary(e)) {
+                connections.discardAll();
+            }
+            throw faults.ofStatement(e, !repeatable && sent == statements.size());
+        }
+    }
+
+    private Connection borrow() {
+        checkOpen();
+        try {
+            Connection connection = connections.borrow();
+            hasConnected = true;
+            return connection;
+        } catch (SQLException e) {
+            throw faults.ofLogin(e, hasConnected);
+        }
+    }
+
+    /** Some data sources lend the connection of the thread's own transaction, which the switch to auto-commit would commit. */
+    private static void refuseUncommittedWork(Connection connection) throws SQLException {
+        if (connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE) {
+            return;
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet written = statement.executeQuery("SELECT 1 WHERE txid_current_if_assigned() IS NOT NULL")) {
+            if (written.next()) {
+                throw new StoreException("the DataSource lends connections with uncommitted changes of the application;"
+                        + " give the store the pool itself, not a proxy that joins transactions");
+            }
+        }
+    }
+
+    private <T> List<T> execute(Connection connection, Sql sql, RowReader<T> reader, Duration limit)
+            throws SQLException {
+        // A timeout of the socket would not end a large write to a frozen server.
+        Future<?> abort = timer.schedule(
+                () -> {
+                    connection.abort(closing -> daemon(closing).start());
+                    return true;
+                },
+                limit.toMillis() + GRACE_MILLIS,
+                TimeUnit.MILLISECONDS);
+        try (PreparedStatement statement = connection.prepareStatement(PREAMBLE + sql.text())) {
+            statement.setString(1, String.valueOf(limit.toMillis()));
+            for (int i = 0; i < sql.values().size(); i++) {
+                statement.setObject(i + 2, sql.values().get(i));
+            }
+            statement.execute();
+            faults.checkAcknowledged(statement.getWarnings());
+            if (rows(statement, row -> row.getBoolean(1)).contains(true)) {
+                throw PostgresFaults.standby();
+            }
+            return statement.getMoreResults() ? rows(statement, reader) : List.of();
+        } finally {
+            abort.cancel(false);
+        }
+    }
+
+    private static <T> List<T> rows(Statement statement, RowReader<T> reader) throws SQLException {
+        List<T> rows = new ArrayList<>();
+        try (ResultSet result = statement.getResultSet()) {
+            while (result.next()) {
+                rows.add(reader.read(result));
+            }
+        }
+        return rows;
+    }
+
+    private static Thread daemon(Runnable work) {
+        Thread thread = new Thread(work, "revtree-postgres-timeout");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    void checkOpen() {
+        if (timer.isShutdown()) {
+            throw faults.closed();
+        }
+    }
+
+    void close() {
+        timer.shutdown();
+        connections.close();
+    }
+}

@@ -1,0 +1,241 @@
+package io.revtree.store.postgres;
+
+import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
+import io.revtree.store.Refs;
+import io.revtree.store.Registration;
+import io.revtree.store.StoreLimits;
+import io.revtree.store.StoreMoment;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One tree in PostgreSQL. Each statement is a transaction of its own, so a stalled client holds no lock, and a scan keeps no snapshot from
+ * the vacuum. Statements lock a ref before any blob, and blobs in the order of their ids, so they cannot deadlock. Thread-safe.
+ */
+final class PostgresStore implements KvStore {
+
+    private static final int BLOB_BYTES_MAX = 4 << 20;
+    private static final int ROWS_MAX = 1_000;
+
+    /** A commit of any size is one call, on one connection. Between calls, a failover could lose its first blobs unnoticed. */
+    private static final StoreLimits LIMITS = new StoreLimits(BLOB_BYTES_MAX, Integer.MAX_VALUE, Long.MAX_VALUE);
+
+    private static final StoreLimits STATEMENT_LIMITS = new StoreLimits(BLOB_BYTES_MAX, ROWS_MAX, BLOB_BYTES_MAX);
+    private static final String NOW = "(date_part('epoch', now()) * 1e6)::bigint";
+
+    /** A write's date is the last moment, in case the clock went back, or the time, in case a failover has lost that moment. */
+    private static final String WRITE = """
+            , stored AS (
+                INSERT INTO {blobs} AS b (tree, id, written, data)
+                SELECT ?, id, (SELECT greatest(%s, (SELECT moment FROM {moments} WHERE tree = ?))), data
+                FROM unnest(?::bytea[], ?::bytea[]) AS given (id, data) WHERE EXISTS (TABLE allowed)
+                ON CONFLICT (tree, id) DO UPDATE SET written = greatest(b.written, excluded.written), data = excluded.data)
+            TABLE allowed""".formatted(NOW);
+
+    private final PostgresRequests requests;
+    private final PostgresTables tables;
+    private final String tree;
+    private final PostgresRefWatch watch;
+
+    PostgresStore(PostgresRequests requests, PostgresTables tables, String tree, Duration pollInterval) {
+        this.requests = requests;
+        this.tables = tables;
+        this.tree = tree;
+        // xmin is the transaction that last wrote a row.
+        Sql version = sql("SELECT sum(xmin::text::bigint) FROM {refs} WHERE tree = ?", tree);
+        watch = new PostgresRefWatch(
+                pollInterval,
+                () -> requests.read(version, row -> row.getLong(1)).get(0));
+    }
+
+    @Override
+    public StoreLimits limits() {
+        return LIMITS;
+    }
+
+    @Override
+    public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
+        Map<BlobId, byte[]> found = new HashMap<>();
+        for (byte[][] batch : batches(ids)) {
+            // The subquery forces a look-up of each id. With "id = ANY", the planner scans a tree that its statistics
+            // do not know yet.
+            Sql read = sql("""
+                    SELECT wanted, data FROM unnest(?::bytea[]) wanted,
+                        LATERAL (SELECT data FROM {blobs} WHERE tree = ? AND id = wanted LIMIT 1) found""", batch, tree);
+            requests.read(read, row -> Map.entry(BlobId.of(row.getBytes(1)), row.getBytes(2)))
+                    .forEach(blob -> found.put(blob.getKey(), blob.getValue()));
+        }
+        return found;
+    }
+
+    @Override
+    public void writeBlobs(Map<BlobId, byte[]> blobs) {
+        boolean unused = writeIf(always(), blobs);
+    }
+
+    @Override
+    public boolean publish(Map<BlobId, byte[]> blobs, String ref, byte @Nullable [] expected, byte @Nullable [] next) {
+        boolean moved =
+                writeIf(move(bytes(Refs.checkName(ref)), Refs.checkValue(expected), Refs.checkValue(next)), blobs);
+        if (moved) {
+            watch.changed(ref);
+        }
+        return moved;
+    }
+
+    @Override
+    public boolean compareAndSetRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
+        return publish(Map.of(), name, expected, next);
+    }
+
+    /** Returns a compare-and-set, which yields a row if it succeeds. */
+    private Sql move(byte[] name, byte @Nullable [] expected, byte @Nullable [] next) {
+        if (expected == null) {
+            return next == null
+                    ? sql("SELECT 1 WHERE NOT EXISTS (SELECT FROM {refs} WHERE tree = ? AND name = ?)", tree, name)
+                    : sql("INSERT INTO {refs} VALUES (?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1", tree, name, next);
+        }
+        return next == null
+                ? sql("DELETE FROM {refs} WHERE tree = ? AND name = ? AND value = ? RETURNING 1", tree, name, expected)
+                : sql(
+                        "UPDATE {refs} SET value = ? WHERE tree = ? AND name = ? AND value = ? RETURNING 1",
+                        next,
+                        tree,
+                        name,
+                        expected);
+    }
+
+    private static Sql always() {
+        return Sql.of("SELECT 1");
+    }
+
+    /** Writes the last batch of blobs together with the condition, and only if it yields a row. So most lost races leave no garbage. */
+    private boolean writeIf(Sql condition, Map<BlobId, byte[]> blobs) {
+        List<Map<BlobId, byte[]>> batches =
+                blobs.isEmpty() ? List.of(blobs) : STATEMENT_LIMITS.cut(new TreeMap<>(blobs));
+        List<Sql> statements = new ArrayList<>();
+        for (Map<BlobId, byte[]> batch : batches) {
+            Sql allowed = statements.size() == batches.size() - 1 ? condition : always();
+            statements.add(new Sql("WITH allowed AS (" + allowed.text() + ")", allowed.values())
+                    .followedBy(sql(
+                            WRITE,
+                            tree,
+                            tree,
+                            array(batch.keySet()),
+                            batch.values().toArray(byte[][]::new))));
+        }
+        return !requests.write(statements, row -> true).isEmpty();
+    }
+
+    @Override
+    public StoreMoment moment() {
+        Sql next = sql(
+                "INSERT INTO {moments} AS m VALUES (?, " + NOW + ")"
+                        + " ON CONFLICT (tree) DO UPDATE SET moment = greatest(m.moment + 1, excluded.moment) RETURNING moment",
+                tree);
+        return requests.read(next, row -> new StoreMoment(row.getLong(1))).get(0); // as harmless to repeat as a read
+    }
+
+    @Override
+    public void deleteBlobs(Collection<BlobId> ids, StoreMoment before) {
+        for (byte[][] batch : batches(ids)) {
+            // FOR UPDATE waits for a concurrent write, and then compares its date. A server that has lost the moment
+            // deletes nothing.
+            Sql delete = sql("""
+                    DELETE FROM {blobs} WHERE ? <= (SELECT moment FROM {moments} WHERE tree = ?) AND ctid = ANY (ARRAY(
+                        SELECT place FROM unnest(?::bytea[]) unwanted,
+                            LATERAL (SELECT ctid AS place FROM {blobs} WHERE tree = ? AND id = unwanted AND written < ? FOR UPDATE) found))
+                    """, before.value(), tree, batch, tree, before.value());
+            requests.write(List.of(delete), row -> true);
+        }
+    }
+
+    @Override
+    public Stream<BlobId> scanBlobs() {
+        return Stream.iterate(
+                        idsFrom(new byte[0], ROWS_MAX),
+                        page -> !page.isEmpty(),
+                        page -> idsFrom(Arrays.copyOf(page.get(page.size() - 1).toBytes(), BlobId.BYTES + 1), ROWS_MAX))
+                .flatMap(List::stream);
+    }
+
+    @Override
+    public List<BlobId> listBlobs(String prefix, int limit) {
+        return idsFrom(HexFormat.of().parseHex(prefix.length() % 2 == 0 ? prefix : prefix + "0"), limit).stream()
+                .filter(id -> id.toString().startsWith(prefix))
+                .toList();
+    }
+
+    /** Returns ids in their order. The comparison of pairs makes the planner walk the index, whatever its statistics say of the tree. */
+    private List<BlobId> idsFrom(byte[] first, int limit) {
+        Sql page = sql("""
+                SELECT id FROM (SELECT tree, id FROM {blobs} WHERE (tree, id) >= (?, ?) ORDER BY tree, id LIMIT ?) page
+                WHERE tree = ? ORDER BY id""", tree, first, limit, tree);
+        return requests.read(page, row -> BlobId.of(row.getBytes(1)));
+    }
+
+    @Override
+    public byte @Nullable [] readRef(String name) {
+        Sql read = sql("SELECT value FROM {refs} WHERE tree = ? AND name = ?", tree, bytes(Refs.checkName(name)));
+        return requests.read(read, row -> row.getBytes(1)).stream().findFirst().orElse(null);
+    }
+
+    @Override
+    public Map<String, byte[]> listRefs(String prefix) {
+        byte[] first = bytes(Refs.checkPrefix(prefix));
+        byte[] end = Arrays.copyOf(first, first.length + 1);
+        end[first.length] = (byte) 0xff; // greater than any byte of UTF-8
+        Sql list = sql("SELECT name, value FROM {refs} WHERE tree = ? AND name >= ? AND name < ?", tree, first, end);
+        return requests
+                .read(list, row -> Map.entry(new String(row.getBytes(1), StandardCharsets.UTF_8), row.getBytes(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public Registration watchRefs(String prefix, Consumer<String> hint) {
+        requests.checkOpen();
+        return watch.add(prefix, hint);
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+        requests.close();
+    }
+
+    private Sql sql(String template, Object... values) {
+        return Sql.of(tables.sql(template), values);
+    }
+
+    private List<byte[][]> batches(Collection<BlobId> ids) {
+        requests.checkOpen();
+        List<BlobId> sorted = ids.stream().sorted().distinct().toList();
+        List<byte[][]> batches = new ArrayList<>();
+        for (int i = 0; i < sorted.size(); i += ROWS_MAX) {
+            batches.add(array(sorted.subList(i, Math.min(sorted.size(), i + ROWS_MAX))));
+        }
+        return batches;
+    }
+
+    private static byte[][] array(Collection<BlobId> ids) {
+        return ids.stream().map(BlobId::toBytes).toArray(byte[][]::new);
+    }
+
+    private static byte[] bytes(String name) {
+        return name.getBytes(StandardCharsets.UTF_8);
+    }
+}

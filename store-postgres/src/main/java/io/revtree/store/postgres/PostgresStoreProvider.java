@@ -1,0 +1,96 @@
+package io.revtree.store.postgres;
+
+import io.revtree.store.InvalidStoreUrlException;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStoreProvider;
+import io.revtree.store.StoreOption;
+import io.revtree.store.StoreUrl;
+import io.revtree.store.TlsSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/**
+ * Provider of stores in PostgreSQL, for URLs such as {@code postgresql://user@host:5432,host:5432/database?tree=name}. The scheme
+ * {@code postgres} means the same.
+ */
+public final class PostgresStoreProvider implements KvStoreProvider {
+
+    private static final int TREE_LENGTH_MAX = 200;
+    private static final Duration TIME_MIN = Duration.ofMillis(10);
+    private static final Duration TIME_MAX = Duration.ofMinutes(10);
+
+    private static final List<StoreOption> TREE_OPTIONS = List.of(
+            new StoreOption("tree", "name of the tree; a database can hold several", "default"),
+            new StoreOption("schema", "schema of the tables; default: the user's search_path", null),
+            new StoreOption("requestTimeout", "longest wait for the answer to one request", "10s"),
+            new StoreOption("pollInterval", "time between looks for the commits of other processes", "200ms"));
+
+    private static final List<StoreOption> CONNECTION_OPTIONS = List.of(
+            new StoreOption("connections", "greatest number of connections", "10"),
+            new StoreOption("connectTimeout", "longest wait for a connection to one server", "5s"));
+
+    /** Creates the provider, as {@link java.util.ServiceLoader} does. */
+    public PostgresStoreProvider() {}
+
+    @Override
+    public Set<String> schemes() {
+        return Set.of("postgresql", "postgres");
+    }
+
+    @Override
+    public List<StoreOption> options() {
+        return Stream.of(TREE_OPTIONS, CONNECTION_OPTIONS, DriverSettings.OPTIONS, TlsSettings.options())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public KvStore open(StoreUrl url) {
+        Duration timeout = url.duration("connectTimeout", Duration.ofSeconds(5), TIME_MIN, TIME_MAX);
+        DriverSettings settings = new DriverSettings(url, timeout, System::getenv);
+        int size = (int) url.number("connections", 10, 1, 1_000);
+        return openOn(url, new PrimaryPool(settings, size, timeout), "PostgreSQL at " + settings);
+    }
+
+    /**
+     * Opens a store on the application's pool of connections, which stays open when the store is closed. The store borrows a connection for
+     * each request, and never takes part in a transaction of the application.
+     *
+     * @param url a URL without a server, such as {@code postgresql:?tree=inventory}. Its other options are {@code schema},
+     *     {@code requestTimeout} and {@code pollInterval}
+     * @param dataSource gives connections of pgjdbc to the primary server
+     * @return the store
+     * @throws InvalidStoreUrlException if the URL has a setting that only the data source can have
+     * @throws io.revtree.store.StoreException if the store cannot be used
+     */
+    public static KvStore open(StoreUrl url, DataSource dataSource) {
+        if (url.hasAuthority() || !url.path().matches("/?")) {
+            throw new InvalidStoreUrlException(
+                    url + " names a server or a database, which the DataSource selects; write postgresql:?tree=NAME");
+        }
+        url.checkOptions(TREE_OPTIONS);
+        return openOn(url, dataSource::getConnection, "PostgreSQL of the application's DataSource");
+    }
+
+    private static KvStore openOn(StoreUrl url, ConnectionSource connections, String place) {
+        String tree = url.option("tree", "default");
+        if (!tree.matches("\\P{Cntrl}{1," + TREE_LENGTH_MAX + "}")) {
+            throw new InvalidStoreUrlException("option tree of " + url + " is not a name; write 1 to " + TREE_LENGTH_MAX
+                    + " characters, without control characters");
+        }
+        Duration timeout = url.duration("requestTimeout", Duration.ofSeconds(10), TIME_MIN, TIME_MAX);
+        Duration poll = url.duration("pollInterval", Duration.ofMillis(200), TIME_MIN, TIME_MAX);
+        PostgresTables tables = PostgresTables.in(url.option("schema", ""));
+        PostgresRequests requests = new PostgresRequests(connections, timeout, new PostgresFaults(place, tables));
+        try {
+            tables.createIfMissing(requests);
+            return new PostgresStore(requests, tables, tree, poll);
+        } catch (RuntimeException e) {
+            requests.close();
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.revtree.store.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.store.InvalidStoreUrlException;
+import io.revtree.store.StoreUrl;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+class DriverSettingsTest {
+
+    private static final Map<String, String> VARIABLES =
+            Map.of("PGUSER", "ann", "PGPASSWORD", "hers", "PGSSLMODE", "verify-full");
+
+    private static DriverSettings settings(String url, Map<String, String> variables) {
+        StoreUrl parsed = StoreUrl.parse(url);
+        parsed.checkOptions(new PostgresStoreProvider().options());
+        return new DriverSettings(parsed, Duration.ofSeconds(5), variables::get);
+    }
+
+    @Test
+    void theVariablesOfPsqlCompleteAUrlButDoNotOverrideIt() {
+        assertThat(settings("postgresql://db/net", VARIABLES).properties())
+                .containsAllEntriesOf(Map.of("user", "ann", "password", "hers", "sslmode", "verify-full"));
+        assertThat(settings("postgres://joe:h%40s@db/net?sslmode=require&channel_binding=require", VARIABLES)
+                        .properties())
+                .containsAllEntriesOf(
+                        Map.of("user", "joe", "password", "h@s", "sslmode", "require", "channelBinding", "require"));
+    }
+
+    @Test
+    void anAuthorityTurnsVerificationOn() {
+        assertThat(settings("postgresql://db/net", Map.of()).properties()).containsEntry("sslmode", "prefer");
+        assertThat(settings("postgresql://db/net?sslrootcert=system", Map.of()).properties())
+                .containsEntry("sslmode", "verify-full");
+    }
+
+    @Test
+    void theNameOfTheDatabaseCannotAddOptionsOfTheDriver() {
+        DriverSettings settings = settings(
+                "postgresql://joe:secret@[::1],b:6432/a%3Fssl=false?target_session_attrs=read-write", Map.of());
+
+        assertThat(settings.jdbcUrl(settings.hosts().get(0))).isEqualTo("jdbc:postgresql://[::1]:5432/a%3Fssl%3Dfalse");
+        assertThat(settings).hasToString("[::1],b:6432/a%3Fssl=false");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            postgresql:?tree=a | names no host
+            postgresql://db | USER@HOST/DATABASE?tree=NAME
+            postgresql://db/net/inventory | USER@HOST/DATABASE?tree=NAME
+            postgresql://db/net?sslmode=on | write one of disable, allow
+            postgresql://db/net?target_session_attrs=standby | write one of primary
+            postgresql://db/net?sslmode=verify-ca&sslrootcert=system | write sslmode=verify-full
+            postgresql://db/net?sslrootcert=missing.crt | missing.crt
+            postgresql://db/net?connect_timeout=3 | connectTimeout
+            """)
+    void aWrongUrlIsRefusedWithARemedy(String url, String remedy) {
+        assertThatThrownBy(() -> settings(url, Map.of()))
+                .isInstanceOf(InvalidStoreUrlException.class)
+                .hasMessageContaining(remedy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"postgresql://db/net", "postgresql:inventory", "postgresql:?sslmode=require", "postgresql:?tree="
+            })
+    void aUrlForADataSourceHasOnlyTheOptionsOfATree(String url) {
+        PGSimpleDataSource refusing = new PGSimpleDataSource() {
+            @Override
+            public Connection getConnection() {
+                throw new AssertionError("the URL was accepted");
+            }
+        };
+        assertThatThrownBy(() -> PostgresStoreProvider.open(StoreUrl.parse(url), refusing))
+                .isInstanceOf(InvalidStoreUrlException.class);
+    }
+}
