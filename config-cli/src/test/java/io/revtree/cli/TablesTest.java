@@ -174,6 +174,48 @@ class TablesTest {
     }
 
     @Test
+    void inferPrintsAFirstRowOfWordsAsNamesAndItsHelpSaysSo() {
+        Result inferred = revtree.run(
+                "infer", revtree.file("users.csv", "anna,first\nben,hunter2").toString());
+
+        assertThat(inferred.out() + inferred.err()).contains("string anna = 1").doesNotContain("hunter2");
+        assertThat(revtree.run("infer", "--help").out()).containsIgnoringWhitespaces("first full row of a table");
+    }
+
+    @Test
+    void similarHeadingsAreImportedIntoTheFieldsThatWereInferredForThem(@TempDir Path other) {
+        String table = revtree.file("rows.csv", "ID,Größe,Grosse,a b,A-B,é,e.x,#,%,Field\n1,2,3,4,5,6,7,8,9,10")
+                .toString();
+        String schema =
+                revtree.file("rows.proto", revtree.run("infer", table).out()).toString();
+        String store = "--store=rocksdb:" + other;
+        revtree.run("init", "--schema", schema, "--root", "config.Root", store).commit();
+        assertThat(revtree.run("import", table, "/rows", store).code()).isZero();
+
+        assertThat(revtree.run("find", "/rows/*", "--format", "csv", store).out())
+                .endsWith("\n1,2,3,4,5,6,7,8,9,10\n");
+    }
+
+    @Test
+    void aTableWithoutEditsMustMakeTheExpectedChangeToo() {
+        String table = revtree.file("keys.csv", "name\na").toString();
+        Supplier<String> change = () ->
+                revtree.run("import", table, "/devs", "--dry-run").err().replaceAll("(?s).*change (\\w{64}).*", "$1");
+        String addition = change.get();
+        assertThat(revtree.run("import", table, "/devs", "--expect", addition).code())
+                .isZero();
+
+        Result repeated = revtree.run("import", table, "/devs", "--expect", addition);
+        assertThat(repeated.code()).isOne();
+        assertThat(repeated.err()).contains("would not make the expected change");
+        revtree.run("import", table, "/devs", "--expect", change.get()).isNote("nothing changed");
+        revtree.run("import", table, "/devs", "--expect", change.get(), "--propose")
+                .isNote("nothing changed");
+        revtree.run("import", table, "/devs", "--expect", change.get(), "--confirm-within=1m")
+                .isNote("nothing changed");
+    }
+
+    @Test
     void aPointAmongDecimalCommasIsNotGuessed() {
         assertThat(load("name;power\na;1.500\nb;2,5").err()).contains("stdin:2:2: power: 1.500 can have thousands");
         assertThat(load("name;power\na;1.500\nb;2.5").code()).isZero();

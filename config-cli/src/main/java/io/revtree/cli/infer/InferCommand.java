@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print a .proto schema that fits existing YAML, JSON and CSV files.",
             "Each directory or table becomes a container of the root config.Root, and the name of a file is its key.",
-            "Likely secrets are marked. They, other findings and the next commands are named on stderr. No value is printed."
+            "Likely secrets are marked. They, other findings and the next commands are named on stderr.",
+            "Only names are printed, but the first full row of a table counts as names: give each table headings."
         },
         footer = {"", "Examples:", "  revtree infer devices links.csv > net.proto"})
 public final class InferCommand extends Subcommand {

@@ -45,8 +45,7 @@ final class TableShape {
         if (headings.size() > DataShape.NAMES_MAX) {
             throw new InputException("it has more than " + DataShape.NAMES_MAX + " columns; remove some");
         }
-        Map<String, Long> uses =
-                headings.stream().collect(Collectors.groupingBy(TableShape::folded, Collectors.counting()));
+        Map<String, Long> uses = headings.stream().collect(Collectors.groupingBy(Cells::folded, Collectors.counting()));
         for (int i = 0; i < headings.size(); i++) {
             String heading = headings.get(i);
             if (heading.isBlank() || heading.equalsIgnoreCase("_path")) {
@@ -64,20 +63,17 @@ final class TableShape {
         }
     }
 
-    private static String folded(String heading) {
-        return InferredNames.folded(InferredNames.snake(heading));
-    }
-
     /** Returns the names from a row to a column. A heading stays as it is if an import would not recognize it in snake case. */
     private static List<String> members(String heading, Map<String, Long> uses) {
         boolean isPath = FIELD_PATH.matcher(heading).matches()
                 && IntStream.range(0, heading.length())
-                        .noneMatch(i -> heading.charAt(i) == '.' && uses.containsKey(folded(heading.substring(0, i))));
+                        .noneMatch(i ->
+                                heading.charAt(i) == '.' && uses.containsKey(Cells.folded(heading.substring(0, i))));
         if (isPath) {
             return Stream.of(heading.split("\\.", -1)).map(InferredNames::snake).toList();
         }
-        boolean isRecognized =
-                heading.matches("[\\p{Punct} ]*[A-Za-z]\\p{ASCII}*") && uses.getOrDefault(folded(heading), 0L) == 1;
+        boolean isRecognized = heading.matches("[\\p{Punct} ]*[A-Za-z]\\p{ASCII}*")
+                && uses.getOrDefault(Cells.folded(heading), 0L) == 1;
         return List.of(isRecognized ? InferredNames.snake(heading) : heading);
     }
 

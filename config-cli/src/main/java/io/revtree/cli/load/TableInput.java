@@ -33,9 +33,12 @@ final class TableInput implements ImportInput {
         table = rows;
         rows.notes().forEach(this::note);
         List<Edit> edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));
-        Outcome outcome = edits.isEmpty()
-                ? Outcome.UNCHANGED
-                : tree.head().write(new Write.Edits(edits, List.of(), base), options);
+        if (edits.isEmpty() && options.expect() == null && !options.isDryRun()) {
+            return Outcome.UNCHANGED;
+        }
+        // Servers refuse an empty list of edits. Merging the branch's own commit is an empty change too.
+        Write write = edits.isEmpty() ? new Write.Merge(base) : new Write.Edits(edits, List.of(), base);
+        Outcome outcome = tree.head().write(write, options);
         if (outcome.isCommitted() || !outcome.changes().isEmpty()) {
             note(rows.summary());
         }

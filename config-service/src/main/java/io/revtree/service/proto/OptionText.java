@@ -17,6 +17,7 @@ import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.revtree.InvalidSchemaException;
 import io.revtree.internal.bridge.StoredFiles;
+import io.revtree.options.Options;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,6 @@ final class OptionText {
     private static final int CHILD_NODE = 7761772;
     private static final int ACCESS = 7761773;
     private static final int MERGE = 7761774;
-    private static final int PLAIN_SPELLING = 7761784;
 
     private static final List<String> ACCESSES = List.of("CONFIG", "READ_ONLY", "REAL_TIME");
     private static final List<String> MERGES = List.of("FIELDS", "ATOMIC");
@@ -142,7 +142,7 @@ final class OptionText {
 
     private void custom(Message options, int number, UnknownFieldSet.Field field, List<String> texts) {
         if (options instanceof FileOptions
-                && number == PLAIN_SPELLING
+                && number == Options.PLAIN_SPELLING_FIELD_NUMBER
                 && field.getVarintList().size() == 1) {
             imports.add("revtree/options.proto");
             texts.add("(revtree.plain_spelling) = " + field.getVarintList().contains(1L));

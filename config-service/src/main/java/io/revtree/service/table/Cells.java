@@ -44,7 +44,15 @@ public final class Cells {
     /** The digits of a number that a spreadsheet keeps. */
     private static final MathContext KEPT_DIGITS = new MathContext(15, RoundingMode.DOWN);
 
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
+
     private Cells() {}
+
+    /** Returns a heading or the name of a field without the case, blanks and punctuation that an import ignores. */
+    public static String folded(String name) {
+        String letters = PUNCTUATION.matcher(name).replaceAll("");
+        return letters.isEmpty() ? name : letters.toLowerCase(Locale.ROOT);
+    }
 
     /** Returns the cell of a value; an empty one if it is unset and has no default. */
     static String of(NestedValue place) {

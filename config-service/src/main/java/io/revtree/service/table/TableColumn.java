@@ -15,11 +15,9 @@ import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.ValueFilter;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +34,6 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
 
     /** The heading of the column with the paths of the nodes. */
     static final String PATH = "_path";
-
-    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /**
      * Returns the column of a heading for each type that has its field. Names of fields can differ in case, blanks and punctuation.
@@ -99,7 +95,7 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
     }
 
     private static @Nullable FieldDescriptor named(String name, Descriptor type) {
-        String wanted = folded(name);
+        String wanted = Cells.folded(name);
         List<FieldDescriptor> alike = type.getFields().stream()
                 .filter(field -> foldedNames(field).anyMatch(wanted::equals))
                 .toList();
@@ -119,8 +115,9 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
                 .flatMap(type -> type.getFields().stream())
                 .flatMap(TableColumn::foldedNames)
                 .collect(Collectors.toSet());
-        return cell ->
-                cell.equalsIgnoreCase(PATH) || names.contains(folded(firstName(cell))) || names.contains(folded(cell));
+        return cell -> cell.equalsIgnoreCase(PATH)
+                || names.contains(Cells.folded(firstName(cell)))
+                || names.contains(Cells.folded(cell));
     }
 
     private static String firstName(String heading) {
@@ -128,11 +125,6 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
     }
 
     private static Stream<String> foldedNames(FieldDescriptor field) {
-        return Stream.of(folded(field.getName()), folded(field.getJsonName()));
-    }
-
-    private static String folded(String name) {
-        String letters = PUNCTUATION.matcher(name).replaceAll("");
-        return letters.isEmpty() ? name : letters.toLowerCase(Locale.ROOT);
+        return Stream.of(Cells.folded(field.getName()), Cells.folded(field.getJsonName()));
     }
 }

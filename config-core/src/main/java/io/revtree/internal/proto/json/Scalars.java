@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.options.Options;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -29,9 +30,6 @@ final class Scalars {
     private static final String DOUBLE = "double";
     private static final String FLOAT = "float";
 
-    /** The number of the file option {@code revtree.plain_spelling}. */
-    private static final int PLAIN_SPELLING = 7761784;
-
     private static final Map<String, Boolean> BOOL_WORDS = Map.of("yes", true, "on", true, "no", false, "off", false);
 
     private Scalars() {}
@@ -41,7 +39,7 @@ final class Scalars {
         return field.getFile()
                 .getOptions()
                 .getUnknownFields()
-                .getField(PLAIN_SPELLING)
+                .getField(Options.PLAIN_SPELLING_FIELD_NUMBER)
                 .getVarintList()
                 .contains(1L);
     }
