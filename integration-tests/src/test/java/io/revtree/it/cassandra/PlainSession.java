@@ -10,10 +10,12 @@ import java.net.InetSocketAddress;
 /** Sessions of the driver that share only servers and login with a store. */
 public final class PlainSession {
 
-    /** By default, the driver waits a second after each change of the schema, and four when it closes. */
+    /** Only a hang reaches the timeouts. By default, the driver waits a second after each change of the schema, and four when it closes. */
     private static final String CONFIGURATION = """
             datastax-java-driver {
-              basic.request.timeout = 30 seconds
+              basic.request.timeout = 3 minutes
+              advanced.connection { connect-timeout = 1 minute, init-query-timeout = 1 minute }
+              advanced.heartbeat.timeout = 3 minutes
               advanced.metadata.schema.debouncer.window = 20 milliseconds
               advanced.netty.io-group.shutdown { quiet-period = 20, timeout = 15000, unit = MILLISECONDS }
               advanced.netty.admin-group.shutdown { quiet-period = 20, timeout = 15000, unit = MILLISECONDS }

@@ -7,13 +7,15 @@ import io.revtree.it.cassandra.PlainSession;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/**
- * Backup of a Cassandra tree as CQL statements that create its tables and rows. Each tree has its own keyspace, of the
- * same name.
- */
+/** Backup of a Cassandra tree as CQL statements that create its tables and rows. */
 final class CassandraBackup implements TreeBackup {
+
+    /** Loaded trees with equal tables share a keyspace, because a busy node needs seconds for each change of its schema. */
+    private final Map<String, String> keyspaces = new HashMap<>();
 
     @Override
     public String file() {
@@ -22,7 +24,9 @@ final class CassandraBackup implements TreeBackup {
 
     @Override
     public String url(String tree) {
-        return Stand.shared(Topology.CASSANDRA).url(tree).replaceFirst("(//[^/]+/)[^/?]+", "$1" + tree);
+        return Stand.shared(Topology.CASSANDRA)
+                .url(tree)
+                .replaceFirst("(//[^/]+/)[^/?]+", "$1" + keyspaces.getOrDefault(tree, tree));
     }
 
     @Override
@@ -49,13 +53,21 @@ final class CassandraBackup implements TreeBackup {
 
     @Override
     public void load(byte[] saved, String tree) {
+        List<String> statements = GzipLines.unzip(saved);
+        List<String> tables = statements.stream()
+                .filter(statement -> statement.startsWith("CREATE"))
+                .toList();
+        String keyspace = "loaded_" + Integer.toHexString(tables.hashCode());
+        keyspaces.put(tree, keyspace);
         try (CqlSession session = PlainSession.open(url(tree))) {
-            session.execute("CREATE KEYSPACE " + tree
+            session.execute("CREATE KEYSPACE IF NOT EXISTS " + keyspace
                     + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
-            session.execute("USE " + tree);
             String named = "\"tree\": \"" + SAVED + "\"";
-            for (String statement : GzipLines.unzip(saved)) {
-                session.execute(statement.replace(named, "\"tree\": \"" + tree + "\""));
+            for (String statement : statements) {
+                session.execute(statement
+                        .replaceFirst("^CREATE TABLE ", "$0IF NOT EXISTS " + keyspace + ".")
+                        .replaceFirst("^INSERT INTO ", "$0" + keyspace + ".")
+                        .replace(named, "\"tree\": \"" + tree + "\""));
             }
         }
     }

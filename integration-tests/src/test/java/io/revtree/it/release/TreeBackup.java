@@ -44,8 +44,7 @@ interface TreeBackup {
     /** Opens a store with a new copy of the tree that a release saved. */
     default KvStore open(Release release) {
         String tree = "t" + UUID.randomUUID().toString().replace("-", "");
-        String url = url(tree);
         load(release.read(file()), tree);
-        return KvStores.open(url);
+        return KvStores.open(url(tree));
     }
 }
