@@ -8,7 +8,8 @@ enum Engine {
     REDIS_JEDIS("Redis by Jedis"),
     ETCD("etcd"),
     CONSUL("Consul"),
-    CASSANDRA("Cassandra");
+    CASSANDRA("Cassandra"),
+    POSTGRES("PostgreSQL");
 
     private final String label;
 
@@ -36,9 +37,10 @@ enum Engine {
             case "etcd" -> ETCD;
             case "consul" -> CONSUL;
             case "cassandra" -> CASSANDRA;
+            case "postgresql", "postgres" -> POSTGRES;
             default ->
                 throw new IllegalArgumentException(url
-                        + "  has no raw client to compare with; use redis:, etcd:, consul: or cassandra:, and separate"
+                        + "  has no raw client to compare with; use redis:, etcd:, consul:, cassandra: or postgresql:, and separate"
                         + " several URLs (not hosts) by commas");
         };
     }

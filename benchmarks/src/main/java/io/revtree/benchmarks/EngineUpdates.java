@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Commits single updates to a tree of 100,000 children on a database server (Redis, etcd, Consul or Cassandra), with one
+ * Commits single updates to a tree of 100,000 children on a database server, with one
  * thread and with 32 threads on different children.
  *
  * <p>The raw client writes the same data for comparison. At the end store and raw client must have the same content.

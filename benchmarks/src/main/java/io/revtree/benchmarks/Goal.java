@@ -233,6 +233,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     RedisReconcilers.goals(),
                     RedisWaves.goals(),
                     RedisAgents.goals(),
+                    PostgresGrowth.goals(),
                     Stream.of(1_000, 100_000)
                             .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     WRITERS.stream(),
@@ -301,7 +302,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                 atLeast(
                         name + "32 threads relative to the raw client with the same batches",
                         "times",
-                        Double.NaN,
+                        engine == Engine.POSTGRES ? 0.8 : Double.NaN,
                         figures -> updates(figures, engine, "manyRatioToRaw")),
                 atLeast(
                         name + "100,000 added in one commit",
@@ -313,6 +314,12 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                         "times",
                         0.5,
                         figures -> imports(figures, engine, "ratioToRaw")),
+                atLeast(
+                        name + "the same for a million",
+                        "times",
+                        0.5,
+                        figures -> figuresOf(figures, engine, "1000000")
+                                .counter("EngineImports.addBesideRaw", "ratioToRaw")),
                 atMost(
                         name + "its time relative to the same commit in memory",
                         "times",
@@ -382,16 +389,16 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
     }
 
     private static double updates(Figures figures, Engine engine, String counter) {
-        return figuresOf(figures, engine).counter("EngineUpdates.oneThreadBesideRawAndMany", counter);
+        return figuresOf(figures, engine, "100000").counter("EngineUpdates.oneThreadBesideRawAndMany", counter);
     }
 
     private static double imports(Figures figures, Engine engine, String counter) {
-        return figuresOf(figures, engine).counter("EngineImports.addBesideRaw", counter);
+        return figuresOf(figures, engine, "100000").counter("EngineImports.addBesideRaw", counter);
     }
 
-    private static Figures figuresOf(Figures figures, Engine engine) {
-        // The goals are for 100,000 children, so results of a trial run with fewer do not count.
-        return figures.where("children", "100000"::equals)
+    private static Figures figuresOf(Figures figures, Engine engine, String children) {
+        // Each goal is for one size, so results of a trial run do not count.
+        return figures.where("children", children::equals)
                 .where("url", url -> Engine.of(StoreUrl.parse(url)) == engine);
     }
 

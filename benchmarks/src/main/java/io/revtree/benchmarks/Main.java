@@ -37,7 +37,7 @@ public final class Main {
 
     /** Benchmarks that need a server: the prefix of their names, by the parameter that names the server. */
     private static final Map<String, String> SERVERS =
-            new TreeMap<>(Map.of("etcd", "ServedEtcd", "redis", "Redis", "url", "Engine"));
+            new TreeMap<>(Map.of("etcd", "ServedEtcd", "postgres", "Postgres", "redis", "Redis", "url", "Engine"));
 
     private Main() {}
 

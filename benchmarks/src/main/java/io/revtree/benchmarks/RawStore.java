@@ -47,6 +47,7 @@ interface RawStore extends AutoCloseable {
             case REDIS_JEDIS -> RawRedis.withJedis(host(url, 6379), tree);
             case ETCD -> new RawEtcd(host(url, 2379), tree);
             case CONSUL -> new RawConsul(host(url, 8500), tree);
+            case POSTGRES -> new RawPostgres(url, tree);
             case CASSANDRA -> new RawCassandra(host(url, 9042), url.option("dc", "datacenter1"), tree);
         };
     }

@@ -1,6 +1,5 @@
 package io.revtree.it.postgres;
 
-import java.util.UUID;
 import static io.revtree.it.Blobs.bytes;
 import static io.revtree.it.postgres.PlainPostgres.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -209,7 +209,7 @@ class PostgresFaultsIT {
             before = root.refresh().count("/adapters");
             Process dump = start(folder, original, "pg_dump", "-Fc", "-t", "revtree_*", "-f", "dump");
             do {
-                root.prune(Retention.lastCommits(3));
+                root.prune(Retention.lastCommits(3).grace(Duration.ZERO));
                 root.collectGarbage();
             } while (dump.isAlive());
             assertSucceeds(dump);
