@@ -25,7 +25,8 @@ module io.revtree {
     exports io.revtree.internal.workflow.due to
             io.revtree.reconciler;
     exports io.revtree.internal.workflow.lease to
-            io.revtree.reconciler;
+            io.revtree.reconciler,
+            io.revtree.service;
     exports io.revtree.internal.workflow.ledger to
             io.revtree.reconciler;
     exports io.revtree.internal.workflow.proposal to
@@ -47,17 +48,20 @@ module io.revtree {
             io.revtree.server,
             io.revtree.service;
     exports io.revtree.internal.util.thread to
-            io.revtree.reconciler;
+            io.revtree.reconciler,
+            io.revtree.service;
 
     // Generated classes of stored records, which protobuf reads by reflection.
     exports io.revtree.apply to
             com.google.protobuf;
     exports io.revtree.deadline to
-            com.google.protobuf;
+            com.google.protobuf,
+            io.revtree.service;
     exports io.revtree.index to
             com.google.protobuf;
     exports io.revtree.ledger to
-            com.google.protobuf;
+            com.google.protobuf,
+            io.revtree.service;
     exports io.revtree.proposal to
             com.google.protobuf,
             io.revtree.service;

@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -71,6 +72,12 @@ final class CoreBridge implements Bridge {
     @Override
     public Map<CommitId, OwnTargets> ownTargets(ConfigRoot root, Region readable, String name, List<CommitId> commits) {
         return root.parts().ledgers().within(readable.set()).ownTargets(name, commits);
+    }
+
+    @Override
+    public EventRecords events(ConfigRoot root) {
+        RootParts parts = root.parts();
+        return new EventRecords(parts.repository(), parts.ledgers(), parts.deadlines());
     }
 
     @Override

@@ -55,7 +55,13 @@ class BridgeTest {
                     "Read",
                     "RolloutPolicy"),
             "config-service",
-            Set.of("ProposalProtos", "ProposalRecords", "ProposedCommits"));
+            Set.of(
+                    "DeadlineProtos",
+                    "LeaseKeeper",
+                    "LedgerProtos",
+                    "ProposalProtos",
+                    "ProposalRecords",
+                    "ProposedCommits"));
 
     private static final String INTERNAL =
             "io\\.revtree\\.(?:internal(?!\\.bridge)|apply|deadline|index|ledger|proposal|refs)[a-z0-9.]*\\.([A-Z]\\w*)";

@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,10 +45,17 @@ class MetricTablesTest {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
+    @AutoClose
+    private final WebhookInbox inbox = new WebhookInbox();
+
     @Test
     @SuppressWarnings("try") // the gauges only have to be open
     void theTablesFollowFromTheMeters(@TempDir Path folder) throws IOException {
         Path access = Files.writeString(folder.resolve("access.yaml"), "rules: []");
+        Path receivers = Files.writeString(
+                folder.resolve("notify.yaml"),
+                "{page: 'https://config.example', receivers: {ops: {url: '" + inbox.url("/")
+                        + "', format: slack, events: halt}}}");
         RevtreeMetrics observer = new RevtreeMetrics(registry);
         try (KvStore store = KvStores.open("memory:");
                 ConfigRoot root = ConfigRoot.builder(store).observer(observer).open(Network.getDefaultInstance());
@@ -59,6 +67,7 @@ class MetricTablesTest {
                         .tokens(new TokenFile(folder.resolve("tokens")))
                         .access(AccessFile.open(access, root))
                         .metrics(new ServerMetrics(registry))
+                        .notifications(receivers)
                         .port(0)
                         .start()) {
             // Some meters are only registered by their first event.

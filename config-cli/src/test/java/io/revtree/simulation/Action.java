@@ -34,6 +34,7 @@ enum Action {
     ROLL_OUT(0),
     /** Every eighth script begins with this step, which keeps half of the devices from moving. */
     START_AGENTS(0),
+    START_NOTIFICATIONS(0),
     RESTORE_BACKUP(1),
     PRUNE(3),
     REKEY(3),

@@ -8,6 +8,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.FieldPath;
 import io.revtree.Keyring;
 import io.revtree.Migration;
+import io.revtree.Region;
 import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.SealedText;
@@ -21,6 +22,9 @@ import io.revtree.service.access.Access;
 import io.revtree.service.access.Audit;
 import io.revtree.service.access.Permit;
 import io.revtree.service.agent.AgentService;
+import io.revtree.service.notify.EventKind;
+import io.revtree.service.notify.EventReceiver;
+import io.revtree.service.notify.Notifier;
 import io.revtree.service.root.RootService;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -30,6 +34,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +44,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The product as the simulation runs it: a store, a service with rights and a key, and the reconciler {@link #PUSH}. */
 final class Installation implements AutoCloseable {
@@ -56,6 +63,9 @@ final class Installation implements AutoCloseable {
     private Access access;
     private Reconciler reconciler;
     private AgentService agents;
+    private @Nullable Notifier notifier;
+    private RecordingReceiver receiver = new RecordingReceiver();
+    private List<String> earlierEvents = List.of();
 
     Installation(Path keyFile, Clock clock, Driver<Message> driver) {
         this.clock = clock;
@@ -90,6 +100,44 @@ final class Installation implements AutoCloseable {
         access = new Access(root, () -> User.POLICY, caller -> caller);
         reconciler = push().start(driver);
         agents = new AgentService(root, service.codec());
+        if (notifier != null) {
+            startNotifications();
+        }
+    }
+
+    void startNotifications() {
+        receiver = new RecordingReceiver();
+        earlierEvents = storedEvents();
+        notifier = new Notifier(
+                root, List.of(new EventReceiver("all", EnumSet.allOf(EventKind.class), Region.ALL, receiver)));
+        notifier.start();
+    }
+
+    /** Returns the types and links of the events that the store has records of. */
+    private List<String> storedEvents() {
+        return Stream.of(
+                        root.refresh().log().map(commit -> "commit https://page/commit/" + commit.id()),
+                        root.confirmations().takenBack().stream()
+                                .map(each -> "rollback https://page/commit/" + each.commit()),
+                        root.proposalRecords().list().stream()
+                                .map(each -> "proposal.opened https://page/proposals/" + each.getId()))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    void checkNotifications() {
+        if (notifier == null) {
+            return;
+        }
+        List<String> missing = new ArrayList<>(storedEvents());
+        missing.removeAll(earlierEvents);
+        missing.removeAll(receiver.lines("type", "link"));
+        Promise.EVENTS_ARRIVE.check(missing.isEmpty(), "these events are missing:", missing);
+        Promise.EVENTS_ARRIVE.check(
+                Set.copyOf(receiver.attempts).size() == receiver.attempts.size(),
+                "an id is repeated:",
+                receiver.events);
+        Promise.SECRETS_ARE_KEPT.check(!User.hasPassword(receiver.events.toString()), "an event has a password");
     }
 
     void restartReconciler(UnaryOperator<Reconciler.Builder<Message>> options) {
@@ -224,6 +272,9 @@ final class Installation implements AutoCloseable {
 
     @Override
     public void close() {
+        if (notifier != null) {
+            notifier.close();
+        }
         agents.close();
         reconciler.close();
         root.close();

@@ -228,6 +228,10 @@ final class ProductRun {
                 calls.log(step, User.ADMIN, "revtree reconcile pull --read /profs --agents");
                 hosts.switchOn();
             }
+            case START_NOTIFICATIONS -> {
+                calls.log(step, User.ADMIN, "revtree serve --notify notify.yaml");
+                product.startNotifications();
+            }
             case RESTORE_BACKUP -> admin.restoreBackup(step, () -> scheduler.rest(STEP_TIME.toNanos() / 10));
             case WAIT -> calls.log(step, User.ADMIN, "# time passes");
         }
@@ -258,6 +262,8 @@ final class ProductRun {
         devices.checkSecrets();
         devices.checkEqual(product.plain(MAIN));
         hosts.finish();
+        restUntilNextStep();
+        product.checkNotifications();
         product.checkSecrets();
     }
 

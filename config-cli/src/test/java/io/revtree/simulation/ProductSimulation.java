@@ -60,6 +60,7 @@ final class ProductSimulation {
                         ? new Step(step.number(), Action.ROLL_OUT, step.seed())
                         : step)
                 .map(step -> seed % 8 == 3 && step.number() == 1 ? new Step(1, Action.START_AGENTS, 0) : step)
+                .map(step -> seed % 5 == 0 && step.number() == 3 ? new Step(3, Action.START_NOTIFICATIONS, 0) : step)
                 .toList();
     }
 

@@ -21,6 +21,8 @@ enum Promise {
     APPLIED_IS_TRUE,
     /** The devices have received the values of a commit that is reported to have arrived. */
     CONFIRMED_IS_TRUE,
+    /** A receiver hears once of each commit, proposal and rollback that the store still has. */
+    EVENTS_ARRIVE,
     /** No secret is stored plain, or delivered sealed. */
     SECRETS_ARE_KEPT,
     /** No team learns or changes the values of the other one. */

@@ -17,6 +17,7 @@ import io.revtree.server.login.SessionStore;
 import io.revtree.server.login.Sessions;
 import io.revtree.server.oidc.CodeFlow;
 import io.revtree.server.oidc.Issuers;
+import io.revtree.server.policy.ReceiversReader;
 import io.revtree.server.resource.AgentResource;
 import io.revtree.server.resource.LoginResource;
 import io.revtree.server.resource.Routes;
@@ -32,7 +33,10 @@ import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
+import io.revtree.service.access.Patterns;
 import io.revtree.service.agent.AgentService;
+import io.revtree.service.notify.EventReceiver;
+import io.revtree.service.notify.Notifier;
 import io.revtree.service.root.RootService;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
@@ -194,6 +198,7 @@ public final class RevtreeServer implements AutoCloseable {
         private @Nullable KvStore store;
         private @Nullable ServerMetrics metrics;
         private @Nullable Duration retention;
+        private List<EventReceiver> receivers = List.of();
         private final Set<String> hosts = new HashSet<>();
         private final Set<String> origins = new HashSet<>();
         private String address = "127.0.0.1";
@@ -510,6 +515,18 @@ public final class RevtreeServer implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Sends notifications, as {@code revtree serve --notify} does. The server must be able to write to its store.
+         *
+         * @param file the YAML file with the receivers, which this call reads
+         * @return this builder
+         * @throws IOException if the file cannot be read, or has mistakes; the message has a line for each
+         */
+        public Builder notifications(Path file) throws IOException {
+            receivers = ReceiversReader.read(file, new Patterns(root));
+            return this;
+        }
+
         /** Sets how long a stopping server leaves unused connections open, for tests that start many servers. */
         Builder stopIdleMillis(long millis) {
             stopIdleMillis = millis;
@@ -551,6 +568,7 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalArgumentException("without logins everybody is an admin, whom no rule of the access"
                         + " file binds; leave out --no-login, and give each caller a token");
             }
+            Notifier notifier = new Notifier(root, receivers);
             Issuers trusted = new Issuers(issuers == null ? List::of : issuers, issuerTime, issuerPatience);
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
             threads.setName("revtree-server");
@@ -626,14 +644,16 @@ public final class RevtreeServer implements AutoCloseable {
             }
             watches.start(connector.getScheduler(), beatMillis);
             grpc.startHealthWatches(beatMillis);
+            notifier.start();
             if (metrics != null) {
                 metrics.countWatches(watches::count);
+                notifier.failing().forEach(metrics::watchReceiver);
                 if (accessFile != null) {
                     metrics.watch(accessFile);
                 }
             }
             List<AutoCloseable> toClose =
-                    new ArrayList<>(List.of(agents, watches, grpc::endHealthWatches, storeResource));
+                    new ArrayList<>(List.of(agents, watches, grpc::endHealthWatches, storeResource, notifier));
             if (keepsDeadlines) {
                 toClose.add(root.keepDeadlines());
                 agents.start();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -69,6 +70,14 @@ public final class ServerMetrics {
     void watch(AccessFile file) {
         Gauge.builder("revtree.server.access.broken", () -> file.problems().isEmpty() ? 0 : 1)
                 .description("1 while the access file is broken, and an earlier version is in force")
+                .register(registry);
+    }
+
+    /** Shows from now on whether the notifications of a receiver fail. */
+    void watchReceiver(String name, BooleanSupplier isFailing) {
+        Gauge.builder("revtree.server.notify.failing", () -> isFailing.getAsBoolean() ? 1 : 0)
+                .description("1 while notifications wait because their delivery has failed")
+                .tag("receiver", name)
                 .register(registry);
     }
 

@@ -17,6 +17,7 @@ class PackageOrderTest {
 
     private static final String ACCESS = "io.revtree.service.access";
     private static final String AGENT = "io.revtree.service.agent";
+    private static final String NOTIFY = "io.revtree.service.notify";
     private static final String FILTER = "io.revtree.service.filter";
     private static final String REVIEW = "io.revtree.service.review";
     private static final String ROOT = "io.revtree.service.root";
@@ -38,6 +39,7 @@ class PackageOrderTest {
             "io.revtree.service.folder",
             "io.revtree.service.table",
             AGENT,
+            NOTIFY,
             FILTER,
             REVIEW,
             ROOT);
@@ -65,8 +67,8 @@ class PackageOrderTest {
     @Test
     void noRequestOrAnswerLeadsToTheTreeBehindTheService() {
         assertThat(CLASSES.stream()
-                        .filter(type ->
-                                !List.of(ACCESS, AGENT, FILTER, REVIEW, ROOT).contains(type.getPackageName()))
+                        .filter(type -> !List.of(ACCESS, AGENT, NOTIFY, FILTER, REVIEW, ROOT)
+                                .contains(type.getPackageName()))
                         .flatMap(PackageOrderTest::usedBy))
                 .noneMatch(used -> used.isAssignableTo(ConfigView.class) || used.isEquivalentTo(ConfigDiff.class));
     }

@@ -116,6 +116,12 @@ public final class ServeCommand extends StoreCommand {
                     + " does not grant is refused, except to admins. Read again when it changes.")
     private @Nullable Path access;
 
+    @Option(
+            names = "--notify",
+            paramLabel = "FILE",
+            description = "YAML file with the webhooks that hear of commits, proposals, rollbacks, halts and brakes.")
+    private @Nullable Path receivers;
+
     @Option(names = "--strict", description = "Refuse edits that change READ_ONLY fields of existing nodes.")
     private boolean strict;
 
@@ -172,13 +178,17 @@ public final class ServeCommand extends StoreCommand {
             }
             List.<MeterBinder>of(pauses, new JvmMemoryMetrics(), new ProcessorMetrics(), new UptimeMetrics())
                     .forEach(metrics -> metrics.bindTo(registry));
+            boolean isReadOnly = StoreUrl.parse(url).flag("readonly", false);
             RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())
                     .store(tree.store())
-                    .keepDeadlines(!StoreUrl.parse(url).flag("readonly", false))
+                    .keepDeadlines(!isReadOnly)
                     .tokens(tokens.open(terminal()))
                     .metrics(new ServerMetrics(registry));
             if (access != null) {
                 settings.access(accessFile(access, tree));
+            }
+            if (receivers != null) {
+                addReceivers(settings, receivers, isReadOnly);
             }
             if (age != null) {
                 settings.retention(age);
@@ -228,6 +238,19 @@ public final class ServeCommand extends StoreCommand {
         } catch (BrokenAccessFileException e) {
             e.problems().forEach(terminal()::errorLine);
             throw new CommandFault("the access file is broken, so the server does not start", e);
+        }
+    }
+
+    private void addReceivers(RevtreeServer.Builder settings, Path file, boolean isReadOnly) {
+        if (isReadOnly) {
+            throw usage(
+                    "--notify records its deliveries in the store, which is read-only; give it to a server that can write");
+        }
+        try {
+            settings.notifications(file);
+        } catch (IOException e) {
+            String.valueOf(e.getMessage()).lines().forEach(terminal()::errorLine);
+            throw new CommandFault("the file of --notify is broken, so the server does not start", e);
         }
     }
 

@@ -162,6 +162,9 @@ public interface Bridge {
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);
 
+    /** Returns the records for notifications. */
+    EventRecords events(ConfigRoot root);
+
     /** Returns the author of commits that name none. */
     static String defaultAuthor() {
         return UserName.current();

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 
-/** The content of an access file at one moment, in UTF-8 or UTF-16. Immutable. */
+/** The content of an access file, or another file of settings, at one moment, in UTF-8 or UTF-16. Immutable. */
 public final class AccessText {
 
     /** Room for some 50,000 rules. */

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value in an access file, with its line. A value of the wrong shape is noted as a problem and read as absent, so that one pass finds
+ * A value in an access file or a file of receivers, with its line. A value of the wrong shape is noted as a problem and read as absent, so that one pass finds
  * all mistakes.
  *
  * @param name the words for the value in an error, such as {@code a rule} or {@code write}

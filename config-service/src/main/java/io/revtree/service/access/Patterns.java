@@ -117,7 +117,7 @@ public final class Patterns {
     }
 
     /** Returns the nodes that patterns match. An application can also name a field that the schema has got since. */
-    Region region(Collection<String> patterns) {
+    public Region region(Collection<String> patterns) {
         try {
             return bound.region(patterns);
         } catch (ConfigException e) {

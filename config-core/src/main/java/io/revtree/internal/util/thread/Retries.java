@@ -1,5 +1,6 @@
 package io.revtree.internal.util.thread;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -56,6 +57,12 @@ public final class Retries {
                 left = until - SystemCalls.nanoTime()) {
             SystemCalls.parkNanos(Retries.class, left);
         }
+    }
+
+    /** Returns the pause after a failed call of another system. Chance keeps calls that failed together from being retried together. */
+    public static Duration backoff(Duration first, Duration max, int attempt) {
+        double nanos = Math.min((double) max.toNanos(), Math.scalb((double) first.toNanos(), attempt - 1));
+        return Duration.ofNanos((long) (nanos * (1 - Math.floorMod(SystemCalls.random(), 1_000) / 5_000.0)));
     }
 
     /** Returns the number of tries taken. */

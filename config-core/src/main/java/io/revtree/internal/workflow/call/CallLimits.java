@@ -1,6 +1,6 @@
 package io.revtree.internal.workflow.call;
 
-import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.util.thread.Retries;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -19,11 +19,9 @@ public record CallLimits(
         boolean allowsMassRemoval,
         boolean collectsGarbage) {
 
-    /** Returns the pause after an attempt. Chance keeps targets that failed together from being retried together. */
+    /** Returns the pause after an attempt. */
     public Duration backoffAfter(int attempt) {
-        double nanos =
-                Math.min((double) backoffMax.toNanos(), Math.scalb((double) backoffFirst.toNanos(), attempt - 1));
-        return Duration.ofNanos((long) (nanos * (1 - Math.floorMod(SystemCalls.random(), 1_000) / 5_000.0)));
+        return Retries.backoff(backoffFirst, backoffMax, attempt);
     }
 
     /** Returns the rest of a pause. Its end may be by another machine's clock. */

@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.deadline;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.Registration;
+import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
@@ -87,5 +88,10 @@ public final class Deadlines implements Workflow {
         } catch (RuntimeException e) {
             LOG.warn("The records of deadlines keep their errors: {}", e.toString());
         }
+    }
+
+    /** Returns the stored records, also the last ones that have ended. */
+    public List<Entry> entries() {
+        return records.read();
     }
 }

@@ -8,6 +8,7 @@ import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.rollout.Holds;
 import io.revtree.internal.workflow.rollout.Roster;
+import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Member;
 import io.revtree.ledger.LedgerProtos.OpenRollout;
@@ -63,6 +64,7 @@ public final class Records {
     private final SideTable<Reader> readers;
 
     private final SideTable<Member> members;
+    private final SideTable<Alarm> alarms;
     private final Roster roster;
 
     /** The targets whose stages may be out of date. */
@@ -78,11 +80,16 @@ public final class Records {
         this.pending = new SideTable<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
         this.readers = new SideTable<>(tree, Header.READERS_FIELD_NUMBER, Reader.class);
         this.members = new SideTable<>(tree, Header.MEMBERS_FIELD_NUMBER, Member.class);
+        this.alarms = new SideTable<>(tree, Header.ALARMS_FIELD_NUMBER, Alarm.class);
         this.roster = new Roster(header, members, Records::key);
     }
 
     public Header.Builder header() {
         return header;
+    }
+
+    public SideTable<Alarm> alarms() {
+        return alarms;
     }
 
     /** Returns the id of the side tree without the edits. */
@@ -143,7 +150,7 @@ public final class Records {
         }
         Header next = header.build();
         Node root = next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray());
-        return roster.writeTo(readers.writeTo(pending.writeTo(results.writeTo(tree.withRoot(root)))));
+        return roster.writeTo(readers.writeTo(pending.writeTo(results.writeTo(alarms.writeTo(tree.withRoot(root))))));
     }
 
     // Keys
@@ -400,11 +407,16 @@ public final class Records {
         header.setUrgent(header.getUrgent() + difference(old, row, PendingRows::isUrgent));
         header.setFetched(header.getFetched()
                 + difference(old, row, each -> each.getOpen().hasFetched()));
+        countStagedRollback(old, row);
         pending.putUnchecked(key, row);
         roster.follow(path, old, row);
         if (hasWaves()) {
             noteEdited(path, old, row);
         }
+    }
+
+    private void countStagedRollback(@Nullable Pending old, @Nullable Pending row) {
+        header.setStagedRollbacks(header.getStagedRollbacks() + difference(old, row, Holds::isStagedRollback));
     }
 
     private static int difference(@Nullable Pending old, @Nullable Pending row, Function<Pending, Boolean> counts) {
@@ -466,6 +478,7 @@ public final class Records {
         Stage next = stage.build();
         if (!next.equals(old.getStage())) {
             Pending row = old.toBuilder().setStage(next).build();
+            countStagedRollback(old, row);
             pending.putUnchecked(row.getKey(), row);
             roster.follow(path(row), old, row);
         }

@@ -19,6 +19,7 @@ import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.due.Alarms;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Lineage;
 import io.revtree.internal.workflow.due.Records;
@@ -94,7 +95,7 @@ public final class Ledger {
                 SideRefs.RECONCILER + name,
                 Header.getDefaultInstance(),
                 Records::new,
-                (records, tree) -> records.toTree(),
+                (records, tree) -> Alarms.raise(records, repository::now).toTree(),
                 Records::features);
     }
 

@@ -16,6 +16,7 @@ import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefName;
@@ -26,6 +27,7 @@ import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.due.Alarms;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Lineage;
 import io.revtree.internal.workflow.due.Records;
@@ -39,6 +41,7 @@ import io.revtree.internal.workflow.report.MigrationCheck;
 import io.revtree.internal.workflow.report.Progress;
 import io.revtree.internal.workflow.report.ReachedTargets;
 import io.revtree.internal.workflow.report.RolloutConditions;
+import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.status.Arrival;
@@ -462,6 +465,17 @@ public final class Ledgers implements Reconcilers, Workflow {
             reader.lease().delete(seen);
         }
         readers.remove(name);
+    }
+
+    /** Returns the last alarms of a reconciler, the oldest first. Release 0.3 records none for its brakes, so this call does. */
+    public List<Alarm> alarms(String name) {
+        SideBranch<Records> side = reader(name).side();
+        if (side.read(stored ->
+                stored != null && Alarms.raise(stored, repository::now).isEdited())) {
+            Records unused = side.commitIfExists(same -> same);
+        }
+        return side.read(
+                stored -> stored == null ? List.of() : stored.alarms().all().toList());
     }
 
     public List<String> names() {

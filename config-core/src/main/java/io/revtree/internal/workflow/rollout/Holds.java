@@ -66,6 +66,13 @@ public final class Holds {
                 && !row.getStage().getMoving();
     }
 
+    /** Returns whether a rollback needs a wave at a target, because that has another change too. */
+    public static boolean isStagedRollback(PendingOrBuilder row) {
+        return isStaged(row)
+                && row.getTakeBack() > 0
+                && !row.getStage().getExemptState().isEmpty();
+    }
+
     public static boolean isHalted(OpenRolloutOrBuilder rollout) {
         return !rollout.getHalt().isEmpty() || !rollout.getStop().isEmpty();
     }

@@ -42,7 +42,7 @@ public record RolloutReport(String name, Holds holds, boolean seesAll) {
                         .min(Long::compare)
                         .map(CommitObject::instant)
                         .orElse(null),
-                whyHalted(held.stream().filter(RolloutReport::needsRollback).count()),
+                whyHalted(held.stream().filter(Holds::isStagedRollback).count()),
                 holds.windowOpens(),
                 open.stream().map(each -> status(each, held)).toList());
     }
@@ -64,10 +64,6 @@ public record RolloutReport(String name, Holds holds, boolean seesAll) {
 
     public static String targets(long count) {
         return count + (count == 1 ? " target" : " targets");
-    }
-
-    private static boolean needsRollback(Pending row) {
-        return row.getTakeBack() > 0 && !row.getStage().getExemptState().isEmpty();
     }
 
     /** Returns why an operator is needed, with the remedy; null if none is. */
@@ -118,7 +114,8 @@ public record RolloutReport(String name, Holds holds, boolean seesAll) {
             case HALT -> "the end of a halt";
             case WINDOW -> "the window";
         };
-        return (needsRollback(row) ? "has a rollback and another change, and waits for " : "waits for ") + awaited;
+        return (Holds.isStagedRollback(row) ? "has a rollback and another change, and waits for " : "waits for ")
+                + awaited;
     }
 
     private Rollout status(OpenRollout rollout, List<Pending> held) {

@@ -1,0 +1,291 @@
+package io.revtree.cli;
+
+import static io.revtree.cli.WebhookInbox.SECRET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.protobuf.Message;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigRoot;
+import io.revtree.EarlierLibrary;
+import io.revtree.examples.access.Device;
+import io.revtree.examples.access.Network;
+import io.revtree.reconciler.Driver;
+import io.revtree.server.RevtreeServer;
+import io.revtree.server.ServerMetrics;
+import io.revtree.server.TestServers;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code serve --notify} over HTTP. {@code NotifierTest} has the events themselves. */
+@SuppressWarnings("try") // the servers only have to run
+class NotifyTest {
+
+    @TempDir
+    private Path folder;
+
+    @AutoClose
+    private final WebhookInbox inbox = new WebhookInbox();
+
+    private final KvStore store = KvStores.open("memory:");
+
+    @AutoClose
+    private final ConfigRoot root = ConfigRoot.builder(store)
+            .author("anna")
+            .pollInterval(Duration.ofMillis(10))
+            .open(Network.newBuilder()
+                    .addDevices(Device.newBuilder().setId("olt-1"))
+                    .build());
+
+    private Path file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    private Path receiver(String events) throws IOException {
+        return file(
+                "notify.yaml",
+                "{page: 'https://config.example/', receivers: {ops: {url: '%s', secret: %s, events: [%s]}}}"
+                        .formatted(inbox.url("/hunter2"), SECRET, events));
+    }
+
+    private static String inGuide(String language) throws IOException {
+        return Files.readString(Path.of("../docs/guides/notifications.md"))
+                .split("```" + language, 2)[1]
+                .split("```", 2)[0];
+    }
+
+    @Test
+    void theFileOfTheGuideGivesSignedEventsAndLiteralLinesForSlack() throws IOException {
+        String newer = "whsec_" + "bmV3".repeat(8);
+        file("inventory.secret", SECRET + " " + newer + "\n");
+        Files.writeString(folder.resolve("slack.url"), inbox.url("/slack\r\n"), StandardCharsets.UTF_16);
+        Path file = file("notify.yaml", inGuide("yaml").replace("https://inventory.example", inbox.url("")));
+        try (RevtreeServer server =
+                TestServers.builder(root).notifications(file).start()) {
+            root.with(CommitOptions.standard()
+                            .message("<!channel> *é* & <a|b>\u2028c\nd")
+                            .confirmWithin(Duration.ofHours(1)))
+                    .setField("/devices/olt-1", "vlan", 7);
+            String link = "https://config.example/commit/"
+                    + root.confirmations().rollback(null).commit();
+
+            JsonObject data = inbox.first("/hooks/revtree").verified(SECRET);
+            inbox.first("/hooks/revtree").verified(newer);
+            assertThat(data.keySet())
+                    .isEqualTo(JsonParser.parseString(inGuide("json"))
+                            .getAsJsonObject()
+                            .getAsJsonObject("data")
+                            .keySet());
+            assertThat(data.get("link").getAsString()).isEqualTo(link);
+            assertThat(inbox.first("/slack").json()).isEqualTo(JsonParser.parseString("""
+                    {"text": "Rollback on main: &lt;!channel&gt; *é* &amp; &lt;a|b&gt; c — anna; rolled back by anna (/devices/olt-1)",
+                     "mrkdwn": false, "parse": "none", "unfurl_links": false, "unfurl_media": false,
+                     "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
+                       {"type": "text", "text": "Rollback on main: <!channel> *é* & <a|b> c — anna; rolled back by anna (/devices/olt-1) "},
+                       {"type": "link", "url": "%s", "text": "config.example"}]}]}]}""".formatted(link)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {302, 307, 401})
+    void aRedirectOrARefusalFailsAndShowsInTheMetric(int status) throws IOException {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        inbox.status = post -> status;
+        try (RevtreeServer server = TestServers.builder(root)
+                .notifications(receiver("commit"))
+                .metrics(new ServerMetrics(registry))
+                .start()) {
+            root.remove("/devices/olt-1");
+            RunningCommand.await(
+                    () -> registry.scrape().contains("notify_failing{receiver=\"ops\"} 1"), registry::scrape);
+            inbox.status = post -> 204;
+            RunningCommand.await(
+                    () -> registry.scrape().contains("notify_failing{receiver=\"ops\"} 0"), registry::scrape);
+            assertThat(inbox.posts).extracting(WebhookInbox.Post::path).containsOnly("/hunter2");
+        }
+    }
+
+    @Test
+    void allMistakesOfAFileAreListedWithoutItsSecrets() throws IOException {
+        Path file = file("bad.yaml", """
+                page: config.example
+                receivers:
+                  a: {url: "ftp://host/hunter2", secret: whsec_hunter2, events: [comit]}
+                  b: {url-file: missing, events: halt, paths: /devics/*, format: teams}
+                  c/: {url:https://host/hunter2, secret:whsec_hunter2, event: halt}
+                  d: {url: "https://u:hunter2@host", secret: x, secret-file: whsec_hunter2, events: []}
+                """);
+        assertThatThrownBy(() -> TestServers.builder(root).notifications(file))
+                .hasMessageContainingAll(
+                        ":1: this is not a URL",
+                        ":3: this is not a URL",
+                        ":3: a secret is whsec_ and",
+                        "whsec_$(openssl",
+                        ":3: there is no kind of event comit",
+                        "missing: there is no such file",
+                        ":4: the receiver b lacks secret",
+                        ":4: paths selects only commits",
+                        "devics",
+                        ":4: there is no format teams",
+                        ":5: the name of a receiver",
+                        "did you mean events?",
+                        ":6: a login in a URL",
+                        "has both secret and",
+                        ":6: events is empty")
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void aTreeOfTheFirstFormatIsRefused() {
+        try (ConfigRoot old =
+                ConfigRoot.builder(KvStores.open("memory:")).formatVersion(1).open(Network.getDefaultInstance())) {
+            assertThatThrownBy(() -> TestServers.builder(old)
+                            .notifications(receiver("commit"))
+                            .start())
+                    .hasMessageContaining("run revtree upgrade");
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void theCommandRefusesABrokenFileAndAStoreThatIsReadOnly() throws IOException {
+        CommandLineRun revtree = new CommandLineRun(folder).init();
+        assertThat(revtree.run("serve", "--notify", receiver("all").toString()).err())
+                .contains("notify.yaml:1:", "does not start");
+        revtree.run(
+                        "serve",
+                        "--notify",
+                        receiver("commit").toString(),
+                        "--store",
+                        "rocksdb:" + revtree.store() + "?readonly=true")
+                .fails(2, "read-only");
+    }
+
+    @Test
+    @Tag("ci")
+    void theBrakesOfAnEarlierReleaseAreSentAndItsUpkeepLosesNothing() throws Exception {
+        try (EarlierLibrary earlier = new EarlierLibrary("0.3");
+                AutoCloseable old = (AutoCloseable) earlier.callStatic("ConfigRoot", "load", store)) {
+            TestServers.builder(root).notifications(receiver("brake")).start().close();
+            Object push = earlier.callStatic(
+                    "reconciler.Reconciler",
+                    "builder",
+                    old,
+                    "push",
+                    "/devices/*",
+                    earlier.loadClass(Message.class.getName()));
+            push.getClass().getMethod("pauseAfterFailures", long.class).invoke(push, 1L);
+            Object driver = Proxy.newProxyInstance(
+                    earlier, new Class<?>[] {earlier.loadClass(Driver.class.getName())}, (proxy, method, arguments) -> {
+                        throw new IllegalStateException("down");
+                    });
+            try (AutoCloseable running = (AutoCloseable) earlier.call(push, "start", driver)) {
+                for (int brakes : List.of(1, 2)) {
+                    RunningCommand.await(() -> root.reconcilers().status("push").paused() != null, () -> "a brake");
+                    earlier.pruneAndCollect(old, Duration.ZERO);
+                    try (RevtreeServer server = TestServers.builder(root)
+                            .notifications(receiver("brake"))
+                            .start()) {
+                        RunningCommand.await(() -> inbox.posts.size() == brakes, inbox.posts::toString);
+                    }
+                    assertThat((List<?>) earlier.call(earlier.call(old, "verify"), "faults"))
+                            .isEmpty();
+                    root.reconcilers().resume("push");
+                    root.add(
+                            "/devices",
+                            Device.newBuilder().setId("new-" + brakes).build());
+                }
+            }
+            assertThat(inbox.posts)
+                    .extracting(post -> post.headers().get("webhook-id"))
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aServerThatIsKilledDuringADeliveryIsFollowedByAnother() throws IOException {
+        Path file = receiver("commit, rollback");
+        List<Process> servers = new CopyOnWriteArrayList<>();
+        try (RevtreeServer shared =
+                TestServers.builder(root).store(store).withoutLogin("anna").start()) {
+            try {
+                servers.add(serve(shared, file));
+                servers.add(serve(shared, file));
+                for (Process server : servers) {
+                    assertThat(server.inputReader().lines().anyMatch(line -> line.startsWith("http://")))
+                            .isTrue();
+                }
+                inbox.status = post -> {
+                    if (inbox.posts.size() == 5) {
+                        String lease = new String(
+                                Objects.requireNonNull(store.readRef("leases/notify/ops")),
+                                StandardCharsets.ISO_8859_1);
+                        servers.stream()
+                                .filter(server -> lease.contains("process " + server.pid()))
+                                .forEach(NotifyTest::kill);
+                    }
+                    return 204;
+                };
+                List<String> commits = new ArrayList<>();
+                for (int vlan = 1; vlan <= 20; vlan++) {
+                    root.setField("/devices/olt-1", "vlan", vlan);
+                    commits.add(root.head().commit().id().toString());
+                }
+                commits.add(5, commits.get(5));
+                RunningCommand.await(() -> inbox.posts.size() >= commits.size(), inbox.posts::toString);
+                assertThat(inbox.posts)
+                        .extracting(post -> post.verified(SECRET).get("commit").getAsString())
+                        .isEqualTo(commits);
+                assertThat(inbox.posts.stream()
+                                .map(post -> post.headers().get("webhook-id"))
+                                .distinct())
+                        .hasSize(20);
+            } finally {
+                servers.forEach(NotifyTest::kill);
+            }
+        }
+    }
+
+    private static void kill(Process server) {
+        server.destroyForcibly().onExit().join();
+    }
+
+    private Process serve(RevtreeServer shared, Path file) throws IOException {
+        ProcessBuilder java = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                Main.class.getName(),
+                "serve",
+                "--listen=0",
+                "--store=" + shared.uri(),
+                "--notify=" + file);
+        java.environment().keySet().removeIf(name -> name.startsWith("REVTREE_"));
+        java.environment()
+                .putAll(Map.of(
+                        "CLASSPATH", System.getProperty("java.class.path"), "XDG_CONFIG_HOME", folder.toString()));
+        return java.redirectErrorStream(true).start();
+    }
+}

@@ -1,0 +1,158 @@
+package io.revtree.service.notify;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.ByteString;
+import java.net.URI;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** One event. Its texts and paths are cut, so that its JSON stays under 20 KB. Not thread-safe. */
+public final class Notification {
+
+    static final int PATHS_MAX = 20;
+    private static final int PATHS_IN_LINE = 3;
+    private static final int CHARS_MAX = 200;
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+
+    private final String type;
+    private final Instant time;
+    private final String heading;
+    private final String route;
+    private final JsonObject data = new JsonObject();
+
+    /**
+     * Creates an event without data.
+     *
+     * @param heading the beginning of its line for people
+     * @param route its view in the web interface
+     */
+    Notification(String type, Instant time, String heading, String route) {
+        this.type = type;
+        this.time = time;
+        this.heading = line(heading);
+        this.route = route;
+    }
+
+    /** Returns the event that stands for lost ones. */
+    static Notification gap(EventKind kind, Instant time, String reason) {
+        String route = switch (kind) {
+            case HALT, BRAKE -> "/reconcilers";
+            case PROPOSAL -> "/proposals?all=1";
+            case ROLLBACK, COMMIT -> "/log";
+        };
+        return new Notification("gap", time, "Some " + kind.word() + " events may be missing", route)
+                .with("kind", kind.word())
+                .with("title", reason);
+    }
+
+    /** Returns the time of a record. */
+    static Instant time(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
+    static String hex(ByteString id) {
+        return HexFormat.of().formatHex(id.toByteArray());
+    }
+
+    /** Adds the first line of a text, unless it is empty. */
+    Notification with(String member, String text) {
+        String line = line(text);
+        if (!line.isEmpty()) {
+            data.addProperty(member, line);
+        }
+        return this;
+    }
+
+    Notification with(String member, long number) {
+        data.addProperty(member, number);
+        return this;
+    }
+
+    /** Adds the first paths, and the number of all. */
+    Notification withPaths(List<String> first, long count) {
+        JsonArray paths = new JsonArray();
+        first.stream().limit(PATHS_MAX).map(Notification::line).forEach(paths::add);
+        data.add("paths", paths);
+        return with("count", count);
+    }
+
+    /** Says that the counts are lower bounds. */
+    void markTruncated() {
+        data.addProperty("truncated", true);
+    }
+
+    private static String line(String text) {
+        String first = text.lines().findFirst().orElse("");
+        return INVISIBLE
+                .matcher(first.length() <= CHARS_MAX ? first : first.substring(0, CHARS_MAX - 1) + "…")
+                .replaceAll(" ");
+    }
+
+    /** Returns the payload that Standard Webhooks recommends, given the URL of the web interface. */
+    public JsonObject toJson(URI page) {
+        JsonObject linked = data.deepCopy();
+        linked.addProperty("link", page + route);
+        JsonObject json = new JsonObject();
+        json.addProperty("type", type);
+        json.addProperty("timestamp", time.toString());
+        json.add("data", linked);
+        return json;
+    }
+
+    /**
+     * Returns a message for Slack. Its markup has no escape for emphasis, so the line is a literal element of a rich text block. The
+     * member {@code text} is for push notifications.
+     */
+    JsonObject toSlack(URI page) {
+        String line = heading + part(": ", "title") + part(" — ", "author") + part("; ", "reason") + pathsInLine();
+        JsonObject text = element("text", "text", new JsonPrimitive(line + " "));
+        JsonObject link = element("link", "url", new JsonPrimitive(page + route));
+        link.addProperty("text", page.getHost());
+        JsonObject section = element("rich_text_section", "elements", array(text, link));
+        JsonObject message = new JsonObject();
+        message.addProperty(
+                "text", line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+        message.addProperty("mrkdwn", false);
+        message.addProperty("parse", "none");
+        message.addProperty("unfurl_links", false);
+        message.addProperty("unfurl_media", false);
+        message.add("blocks", array(element("rich_text", "elements", array(section))));
+        return message;
+    }
+
+    private String part(String separator, String member) {
+        return data.has(member) ? separator + data.get(member).getAsString() : "";
+    }
+
+    private String pathsInLine() {
+        if (!data.has("paths") || data.getAsJsonArray("paths").isEmpty()) {
+            return "";
+        }
+        List<String> shown = data.getAsJsonArray("paths").asList().stream()
+                .limit(PATHS_IN_LINE)
+                .map(JsonElement::getAsString)
+                .toList();
+        long more = data.get("count").getAsLong() - shown.size();
+        return " (" + String.join(", ", shown)
+                + (more > 0 ? (data.has("truncated") ? " and over " : " and ") + more + " more)" : ")");
+    }
+
+    private static JsonObject element(String type, String member, JsonElement value) {
+        JsonObject element = new JsonObject();
+        element.addProperty("type", type);
+        element.add(member, value);
+        return element;
+    }
+
+    private static JsonArray array(JsonObject... elements) {
+        JsonArray array = new JsonArray();
+        List.of(elements).forEach(array::add);
+        return array;
+    }
+}

@@ -1,0 +1,106 @@
+package io.revtree.service.notify;
+
+import io.revtree.ConfigRoot;
+import io.revtree.internal.bridge.EventRecords;
+import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.lease.LeaseKeeper;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread that serves one receiver. It holds the receiver's lease only around its work. So idle servers write nothing, and during a
+ * long backoff another server tries, which may have a better route. Thread-safe.
+ */
+final class ReceiverLoop {
+
+    private static final int IDLE_POLLS_MAX = 20;
+    private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final EventRecords records;
+    private final String name;
+    private final List<EventCursor> cursors;
+    private final Thread thread;
+    private volatile boolean stopping;
+    private volatile boolean isFailing;
+
+    // Only the thread uses these.
+    private @Nullable LeaseKeeper lease;
+    private long neededNanos;
+
+    ReceiverLoop(ConfigRoot root, EventRecords records, EventReceiver receiver) {
+        this.records = records;
+        this.name = receiver.name();
+        this.cursors = receiver.kinds().stream()
+                .sorted()
+                .map(kind -> new EventCursor(root, records, receiver, kind))
+                .toList();
+        this.thread = SystemCalls.daemon(this::run, "revtree-notify-" + name);
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean isFailing() {
+        return isFailing;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void stop() {
+        stopping = true;
+        SystemCalls.unpark(thread);
+    }
+
+    /** Lets a delivery in progress end, which would be repeated otherwise, but does not wait for a receiver that hangs. */
+    void awaitStop(long stoppedNanos) {
+        SystemCalls.await(thread, Math.max(1, stoppedNanos + STOP_NANOS - SystemCalls.nanoTime()));
+        thread.interrupt();
+        SystemCalls.await(thread, STOP_NANOS);
+    }
+
+    private void run() {
+        long pollNanos = records.pollInterval().toNanos();
+        try {
+            while (!stopping) {
+                boolean hasMoved = false;
+                for (EventCursor cursor : cursors) {
+                    hasMoved |= !stopping && cursor.advance(this::holdsLease);
+                    isFailing = cursors.stream().anyMatch(EventCursor::isFailing)
+                            || (lease != null && lease.problem() != null);
+                    if (cursor.isGone()) {
+                        return;
+                    }
+                }
+                if (!hasMoved && !stopping) {
+                    if ((SystemCalls.nanoTime() - neededNanos) / IDLE_POLLS_MAX > pollNanos) {
+                        release();
+                    }
+                    SystemCalls.parkNanos(this, pollNanos);
+                }
+            }
+        } finally {
+            boolean unused = Thread.interrupted();
+            release();
+        }
+    }
+
+    private boolean holdsLease() {
+        neededNanos = SystemCalls.nanoTime();
+        if (lease == null) {
+            lease = records.lease(name, () -> SystemCalls.unpark(thread));
+            lease.start();
+        }
+        return !stopping && lease.tenure() != 0;
+    }
+
+    private void release() {
+        if (lease != null) {
+            lease.stop();
+            lease = null;
+        }
+    }
+}
