@@ -37,6 +37,7 @@ final class RawPostgres implements RawStore {
         this.tree = tree;
         raw = tree + "_raw";
         connection = connect(url);
+        update("SET plan_cache_mode = force_generic_plan");
     }
 
     static Connection connect(StoreUrl url) {

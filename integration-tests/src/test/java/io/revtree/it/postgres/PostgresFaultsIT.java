@@ -123,7 +123,9 @@ class PostgresFaultsIT {
         try (KvStore store = KvStores.open(url());
                 KvStore impatient = openImpatient(url());
                 Connection other = lockRef(store)) {
-            assertThatThrownBy(() -> impatient.compareAndSetRef("r", bytes("old"), bytes("new")))
+            // The driver sends a statement differently once it is prepared.
+Eventually.holds("a write fails its comparison", () -> !impatient.compareAndSetRef("other", bytes("old"), bytes("new")));
+assertThatThrownBy(() -> impatient.compareAndSetRef("r", bytes("old"), bytes("new")))
                     .hasMessageContaining("requestTimeout");
 
             Eventually.holds(

@@ -74,8 +74,6 @@ final class DriverSettings {
         properties.put("channelBinding", choice("channel_binding", "prefer", "disable", "prefer", "require"));
         properties.put("targetServerType", "primary");
         properties.put("hostRecheckSeconds", "0");
-        // A pooler such as PgBouncer may give each transaction another session, which lacks the prepared statements.
-        properties.put("prepareThreshold", "0");
         properties.put("tcpKeepAlive", "true");
         String seconds = String.valueOf(connectTimeout.plusMillis(999).toSeconds());
         properties.put("connectTimeout", seconds);

@@ -26,9 +26,13 @@ final class PostgresRequests {
 
     /**
      * The beginning of each transaction. A standby would answer reads with stale refs. Without a timeout in the server, abandoned
-     * statements that wait for a lock would use up the database's connections.
+     * statements that wait for a lock would use up the database's connections. Every statement has one good plan, by the primary
+     * key, which must hold even if the table was empty when the statement was prepared.
      */
-    private static final String PREAMBLE = "SELECT pg_is_in_recovery(), set_config('statement_timeout', ?, true); ";
+    private static final String PREAMBLE = """
+            SELECT pg_is_in_recovery(), set_config('statement_timeout', ?, true), set_config('jit', 'off', true),
+                set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true);
+            """;
 
     /** The client waits longer than the server, whose timeout has a known outcome. */
     private static final long GRACE_MILLIS = 1_000;

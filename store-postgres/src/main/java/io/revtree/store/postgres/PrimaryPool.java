@@ -1,5 +1,8 @@
 package io.revtree.store.postgres;
 
+import java.sql.Statement;
+import java.sql.ResultSet;
+import org.postgresql.PGConnection;
 import com.zaxxer.hikari.HikariDataSource;
 import io.revtree.store.HostPort;
 import java.sql.Connection;
@@ -56,9 +59,7 @@ final class PrimaryPool implements ConnectionSource {
         for (int i = 0; i < hosts.size(); i++) {
             int index = (lastPrimary + i) % hosts.size();
             try {
-                Connection connection =
-                        Objects.requireNonNull(new Driver().connect(settings.jdbcUrl(hosts.get(index)), properties));
-                connection.setNetworkTimeout(Runnable::run, 0); // the socket's timeout is only for the login
+                Connection connection = connect(settings.jdbcUrl(hosts.get(index)), properties);
                 lastPrimary = index;
                 return connection;
             } catch (SQLException e) {
@@ -66,6 +67,24 @@ final class PrimaryPool implements ConnectionSource {
             }
         }
         throw PostgresFaults.noPrimary(failures, properties.getProperty("user"));
+    }
+
+    /**
+     * A pooler such as PgBouncer may give each transaction another session, which lacks the prepared statements. It shows itself by
+     * announcing a process id that is not the server's.
+     */
+    private static Connection connect(String url, Properties properties) throws SQLException {
+        Connection connection = Objects.requireNonNull(new Driver().connect(url, properties));
+        try (Statement statement = connection.createStatement();
+                ResultSet process = statement.executeQuery("SELECT pg_backend_pid()")) {
+            PGConnection own = connection.unwrap(PGConnection.class);
+            own.setPrepareThreshold(process.next() && process.getInt(1) == own.getBackendPID() ? 1 : 0);
+            connection.setNetworkTimeout(Runnable::run, 0); // the socket's timeout is only for the login
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
     }
 
     @Override
