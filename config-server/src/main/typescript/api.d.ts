@@ -67,4 +67,6 @@ type Mark = Schemas['Mark'];
 type TargetStatus = Schemas['Target'];
 type TargetState = TargetStatus['state'];
 type UnsentTarget = AnswerOf<'getTarget'>;
+type Overview = AnswerOf<'getOverview'>;
+type FailureGroup = Schemas['FailureGroup'];
 type Arrival = Schemas['Arrival'];

@@ -8,6 +8,8 @@ interface Page {
   readonly caller: Caller;
   /** The name of the branch that is shown and changed. `caller.branch` is the server's own. */
   readonly branch: string;
+  /** Whether the view has lost the server. */
+  readonly isOffline: boolean;
 
   /** Shows another place. Asks first if a form has input, unless that is to be discarded. */
   go(url: string, options?: {discards?: boolean}): Promise<void>;
@@ -28,6 +30,8 @@ interface View {
   /** The commit from which they are watched. */
   commit?: string;
   isFailure?: boolean;
+  /** Whether the view itself shows the deadlines and the warnings of reconcilers. */
+  hasBanners?: boolean;
   /** Is called once the view is drawn. The signal tells when another one takes its place. */
   start?(left: AbortSignal): void;
 }

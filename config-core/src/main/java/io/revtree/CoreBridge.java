@@ -3,6 +3,7 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.EventRecords;
+import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -67,6 +68,11 @@ final class CoreBridge implements Bridge {
         return CommitOptions.standard()
                 .onPreview(commit -> previewed.accept(
                         (readable, moves) -> ledgers.within(readable.set()).reach(commit, moves)));
+    }
+
+    @Override
+    public List<FailureGroup> failures(ConfigRoot root, Region readable) {
+        return root.parts().ledgers().within(readable.set()).failures();
     }
 
     @Override

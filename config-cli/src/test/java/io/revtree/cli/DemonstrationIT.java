@@ -97,6 +97,7 @@ class DemonstrationIT {
             assertThat(get(browser, login.resolve("/v1/reconcilers"))).contains("simulated-devices", "revtree demo");
             assertThat(get(browser, login.resolve("/v1/reconcilers/simulated-devices/target?path=/devices/onu-01-02")))
                     .contains("applied_commit", "4010");
+            assertThat(get(browser, login.resolve("/v1/proposals"))).contains("Move the bakery");
             assertThat(login.getPort()).isEqualTo(port);
             assertThat(lines.readLine()).startsWith("# ");
             HttpRequest asBen = HttpRequest.newBuilder(login.resolve("/v1/caller"))

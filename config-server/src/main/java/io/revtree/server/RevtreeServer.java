@@ -207,6 +207,7 @@ public final class RevtreeServer implements AutoCloseable {
         private boolean isUnsafe;
         private boolean isStrict;
         private String pathPrefix = "";
+        private String treeName = "";
         private boolean hasLogin = true;
         private boolean keepsDeadlines = true;
         private int port;
@@ -423,6 +424,17 @@ public final class RevtreeServer implements AutoCloseable {
         }
 
         /**
+         * Names the tree in the header and the title of the web interface, which otherwise show the server's host.
+         *
+         * @param name a name such as {@code production}
+         * @return this builder
+         */
+        public Builder treeName(String name) {
+            treeName = name;
+            return this;
+        }
+
+        /**
          * Adds a name under which clients reach the server. Addresses and {@code localhost} need not be named.
          *
          * @param name the name of a host
@@ -625,6 +637,7 @@ public final class RevtreeServer implements AutoCloseable {
                     new WatchResource(service, watches),
                     new AgentResource(agents, responses),
                     storeResource,
+                    treeName,
                     metrics == null ? null : metrics::scrape);
 
             CodeFlow codeFlow = new CodeFlow(trusted, sessions, audit);

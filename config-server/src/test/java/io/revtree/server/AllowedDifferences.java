@@ -23,7 +23,7 @@ final class AllowedDifferences {
     private static final List<Blank> BLANKS = List.of(
             // The exception: the id of a change.
             new Blank("(\"change_id\": ?\")\\w+", "$1"),
-            new Blank("(not make the expected change \\w+, but )\\w+", "$1"),
+            new Blank("(not make the expected change \\w+, but |has landed with the change )\\w+", "$1"),
             // These differ between any two servers.
             new Blank("(?m)^(date|content-length): .*", "$1"),
             new Blank("(\"(?:now|left)\":)[^,}]*", "$1"),
@@ -71,10 +71,11 @@ final class AllowedDifferences {
 
     /** The exception: a reconciler records a target as a whole, so its state also tells of the hidden nodes in a readable one. */
     static boolean isAboutPartlyHiddenTarget(RequestLine request, TwinState state, RandomRules rules) {
-        return Stream.of("reconciler", "target", "arrival").anyMatch(request::names)
+        return Stream.of("reconciler", "target", "arrival", "overview").anyMatch(request::names)
                 && state.targets().keySet().stream().anyMatch(target -> {
                     String[] parts = target.split("(?=/)", 2);
                     return (request.names("listreconcilers")
+                                    || request.names("overview")
                                     || request.path().endsWith("reconcilers")
                                     || request.toString().contains(parts[0]))
                             && rules.mayRead(parts[1])

@@ -99,6 +99,13 @@ final class Browser implements AutoCloseable {
                 selector + " without " + text, () -> !find(selector).getText().equals(text));
     }
 
+    /** Waits until the title of the tab begins with a text. */
+    void awaitTitle(String beginning) {
+        String unused = await(
+                "the title " + beginning,
+                () -> String.valueOf(driver.getTitle()).startsWith(beginning) ? beginning : null);
+    }
+
     /** Waits until no element has a CSS selector. */
     void awaitGone(String selector) {
         boolean unused = await(

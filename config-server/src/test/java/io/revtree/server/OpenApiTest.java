@@ -223,6 +223,7 @@ class OpenApiTest {
                         new AgentService(root, service.codec()),
                         new HttpResponses(new SiteGuard(Set.of(), Set.of()), limits, service, audit)),
                 new StoreResource(null, memory),
+                "",
                 () -> "");
     }
 

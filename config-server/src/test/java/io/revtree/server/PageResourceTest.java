@@ -46,6 +46,7 @@ class PageResourceTest {
                         PROXY + "/page/status.css",
                         PROXY + "/page/deadlines.css",
                         PROXY + "/page/proposals.css",
+                        PROXY + "/page/overview.css",
                         PROXY + "/page/page.js");
     }
 

@@ -13,6 +13,7 @@ import io.revtree.Schema;
 import io.revtree.SchemaChange;
 import io.revtree.TransactionId;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.ChangedLeaf;
@@ -153,6 +154,11 @@ public interface TreeService {
      */
     default Map<CommitId, OwnTargets> ownTargets(String reconciler, List<CommitId> commits) {
         return Map.of();
+    }
+
+    /** Returns the largest groups of failures of each reconciler. Only a server traces them, so a client knows none. */
+    default List<FailureGroup> failures() {
+        return List.of();
     }
 
     /**

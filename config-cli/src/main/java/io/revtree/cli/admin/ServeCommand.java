@@ -122,6 +122,13 @@ public final class ServeCommand extends StoreCommand {
             description = "YAML file with the webhooks that hear of commits, proposals, rollbacks, halts and brakes.")
     private @Nullable Path receivers;
 
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description =
+                    "The tree's name in the web interface, such as production. Default: the end of the store's URL.")
+    private @Nullable String name;
+
     @Option(names = "--strict", description = "Refuse edits that change READ_ONLY fields of existing nodes.")
     private boolean strict;
 
@@ -181,6 +188,7 @@ public final class ServeCommand extends StoreCommand {
             boolean isReadOnly = StoreUrl.parse(url).flag("readonly", false);
             RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())
                     .store(tree.store())
+                    .treeName(name == null ? store().treeName() : name)
                     .keepDeadlines(!isReadOnly)
                     .tokens(tokens.open(terminal()))
                     .metrics(new ServerMetrics(registry));

@@ -4,9 +4,11 @@ import io.revtree.ConfigObserver;
 import io.revtree.Keyring;
 import io.revtree.service.value.Arguments;
 import io.revtree.store.StoreUrl;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,15 @@ public record StoreAddress(String url) implements TreeAddress {
     /** Returns the URL for writing to the store. The store must exist, so that a misspelt path does not create one. */
     public String urlToWrite() {
         return StoreUrls.withOption(url, "create", "false");
+    }
+
+    /** Returns a name for people: the last two parts of the URL's path and its option {@code tree}. It is empty without both. */
+    public String treeName() {
+        StoreUrl parsed = StoreUrl.parse(url);
+        List<String> parts = Stream.of((parsed.path() + "/" + parsed.option("tree", "")).split("[/\\\\]", -1))
+                .filter(part -> !part.matches("\\.*"))
+                .toList();
+        return String.join("/", parts.subList(Math.max(0, parts.size() - 2), parts.size()));
     }
 
     /** Returns whether the process that writes to the store keeps all others from doing so. */

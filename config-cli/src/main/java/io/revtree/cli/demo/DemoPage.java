@@ -20,6 +20,8 @@ import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
+import io.revtree.service.Proposal;
+import io.revtree.service.root.RootService;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.Assignments;
 import io.revtree.service.value.MaskedValues;
@@ -46,6 +48,7 @@ final class DemoPage {
     private static final int SECONDS_TO_CLOSE = 5;
     private static final String DEVICE = "/devices/onu-07-11";
     private static final String REFUSING = "/devices/onu-01-02";
+    private static final String PROPOSED = "Move the bakery to the business VLAN";
     private static final String FLOW = "/devices/olt-07/flows/30064771073";
 
     /** Level of the server's log of requests, which {@code serve} prints. */
@@ -84,8 +87,11 @@ final class DemoPage {
             TokenFile tokens = new TokenFile(folder.path().resolve("tokens"));
             String writer = tokens.add("Ben", Role.WRITE);
             String reader = tokens.add("Rita", Role.READ);
-            RevtreeServer server =
-                    RevtreeServer.builder(root).port(port).tokens(tokens).start();
+            RevtreeServer server = RevtreeServer.builder(root)
+                    .treeName("demo")
+                    .port(port)
+                    .tokens(tokens)
+                    .start();
             URI page = server.loginUri(new Author().name(terminal));
             out.line(page.toString());
             out.line("# Other users log in with these tokens, or send them as Authorization: Bearer TOKEN.");
@@ -141,6 +147,9 @@ final class DemoPage {
         by(root, "night shift", "The customer left").remove("/devices/onu-20-48");
         age = Duration.ZERO;
         simulated.install(root);
+        set(root.branch("business-line", "main"), 0, "planning", PROPOSED, "/devices/onu-09-03", "vlan=77");
+        Proposal unused =
+                new RootService(root, false).as("planning").proposals().propose("business-line", null, PROPOSED, null);
         rollOut(root);
         return root;
     }

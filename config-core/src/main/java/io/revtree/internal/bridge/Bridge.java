@@ -156,6 +156,9 @@ public interface Bridge {
     /** Returns options by which each preview without conflicts passes on its counter. Only a count reads the records of reconcilers. */
     CommitOptions countingReach(ConfigRoot root, Consumer<ReachCounter> previewed);
 
+    /** Returns the largest groups of failures of each reconciler. */
+    List<FailureGroup> failures(ConfigRoot root, Region readable);
+
     /** Returns the targets of a reconciler that commits have made due, as far as they are known. */
     Map<CommitId, OwnTargets> ownTargets(ConfigRoot root, Region readable, String name, List<CommitId> commits);
 

@@ -31,7 +31,17 @@ public final class PageResource {
 
     /** First segments of the page's own URLs. */
     private static final Set<String> PLACES = Set.of(
-            "", "tree", "commit", "log", "find", "compare", "branches", "violations", "reconcilers", "proposals");
+            "",
+            "overview",
+            "tree",
+            "commit",
+            "log",
+            "find",
+            "compare",
+            "branches",
+            "violations",
+            "reconcilers",
+            "proposals");
 
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";

@@ -53,6 +53,7 @@ public final class Routes {
             WatchResource watches,
             AgentResource agents,
             StoreResource store,
+            String treeName,
             @Nullable Supplier<String> metrics) {
         all = new ArrayList<>(List.of(
                 new Route("GET", "/v1/tree/*", READ, TreeRead::reply),
@@ -93,7 +94,7 @@ public final class Routes {
                 new Route("GET", "/v1/watch", READ, watches::watch),
                 new Route("POST", AgentResource.CALL, READ, agents::await),
                 new Route("POST", AgentResource.REPORT, READ, agents::report),
-                new Route("GET", "/v1/caller", READ, ServerResource::caller),
+                new Route("GET", "/v1/caller", READ, call -> ServerResource.caller(call, treeName)),
                 new Route("POST", "/v1/login", READ, login::begin),
                 new Route("DELETE", "/v1/login", READ, login::end),
                 new Route("GET", "/v1/openapi.json", READ, ServerResource::description),

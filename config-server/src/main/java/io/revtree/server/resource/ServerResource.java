@@ -20,8 +20,8 @@ public final class ServerResource {
 
     private ServerResource() {}
 
-    /** Answers who sends the request, what the caller may do, and which branch the tree is. */
-    public static Reply caller(HttpCall call) {
+    /** Answers who sends the request, what the caller may do, and which tree and branch are served. */
+    public static Reply caller(HttpCall call, String treeName) {
         call.parameters().refuseOthers();
         Permit permit = call.permit();
         String issuer = permit.caller().issuer();
@@ -42,6 +42,9 @@ public final class ServerResource {
             out.name("can_reveal").value(call.tree().canReveal());
             out.name("session").value(Sessions.isInSession(call.request()));
             out.name("branch").value(call.tree().branch());
+            if (!treeName.isEmpty() && permit.readable() != Region.NONE) {
+                out.name("tree").value(treeName);
+            }
         });
     }
 

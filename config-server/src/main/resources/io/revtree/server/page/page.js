@@ -8,11 +8,12 @@ import {forgetStates} from './client/states.js';
 import {element, elements, entered, refocus, submitted} from './widgets/dom.js';
 import {toasts} from './widgets/toast.js';
 import {mayLeave} from './widgets/unsaved.js';
+import {titleAlarm} from './workflows/alarms.js';
 import {deadlines, followDeadlines} from './workflows/deadlines.js';
 import {countProposals, proposalsLink, proposalsView} from './workflows/proposals.js';
 import {reconcilersLink, reconcilersView, warnings} from './workflows/reconcilers.js';
 import {reviewView} from './workflows/review.js';
-import {pollSoon, startPolling} from './workflows/status.js';
+import {drawAll, pollSoon, startPolling} from './workflows/status.js';
 import {controls} from './editing/controls.js';
 import * as drafts from './editing/drafts.js';
 import {preview} from './editing/preview.js';
@@ -21,6 +22,7 @@ import {compareView} from './views/compare.js';
 import {failure, unknownView, withoutRights} from './views/failures.js';
 import {findView} from './views/find.js';
 import {commitView, logView} from './views/history.js';
+import {overviewView, treeName} from './views/overview.js';
 import {refsView} from './views/refs.js';
 import {parseSearch, patternOf, refuseSecretSearch} from './views/search-text.js';
 import {treeView} from './views/tree.js';
@@ -33,6 +35,7 @@ import {openSwitcher} from './switcher.js';
 const VIEWS = new Map(
   Object.entries({
     '': treeView,
+    overview: overviewView,
     tree: treeView,
     commit: commitView,
     log: logView,
@@ -60,6 +63,9 @@ let turn = 0;
 let isLoading = false;
 let notice = '';
 
+/** Whether the server or its store has failed the last load of a view. */
+let isUnreadable = false;
+
 /** Whether a narrow screen shows the whole header. */
 let isMenuOpen = false;
 
@@ -85,6 +91,9 @@ const page = {
   },
   get branch() {
     return BRANCH || (caller?.branch ?? '');
+  },
+  get isOffline() {
+    return updates.state === 'away' || isUnreadable;
   },
 
   async go(url, {discards = false} = {}) {
@@ -138,7 +147,7 @@ async function show({isUpdate = false, scroll} = {}) {
     await readCaller(isUpdate);
     const {has_rights} = page.caller;
     if (has_rights) {
-      startPolling(update);
+      startPolling(update, drawTitle);
       followDeadlines(update);
       if (!isUpdate || places.route(url).startsWith('/proposals')) countProposals(draw);
     }
@@ -152,11 +161,14 @@ async function show({isUpdate = false, scroll} = {}) {
       ? withoutRights(page.caller)
       : (drafts.viewOf(entry) ??
         (isOtherBranch && !divergence ? missingBranch(page) : await load(page, url, isUpdate)));
+    isUnreadable = false;
   } catch (caught) {
     const problem = asProblem(caught);
     if (mine !== turn) return;
     if (problem.status === 401 && !caller) return askForLogin();
+    isUnreadable = problem.isPassing;
     if (problem.isPassing) {
+      drawAll();
       setTimeout(() => mine === turn && show({isUpdate, scroll}), 2000);
       // The current view stays, unless the user wants to see another place.
       if (isUpdate && shown) return tell(`${AWAY}, because the tree cannot be read: ${problem.message} Trying again …`);
@@ -176,7 +188,6 @@ async function show({isUpdate = false, scroll} = {}) {
   }
   const isRecovered = shown?.view?.isFailure && !next.isFailure;
   if (!isUpdate || isRecovered || notice.startsWith(AWAY)) notice = '';
-  document.title = `${next.title}${divergence ? ` on ${page.branch}` : ''} – Revtree`;
   if (!isUpdate) {
     shown = {url}; // so that the next place has new elements: those of a form keep what was typed
     draw();
@@ -244,6 +255,16 @@ function redraw() {
 
 function draw() {
   if (shown) render(frame(shown.url, shown.view?.content ?? nothing), document.body);
+  drawTitle();
+}
+
+/** A narrow tab shows only the beginning of its title, so the alarm and the tree come first. */
+function drawTitle() {
+  if (!shown?.view) return;
+  const place = shown.view.title + (divergence ? ` on ${page.branch}` : '');
+  document.title = [titleAlarm(page.isOffline), caller && treeName(caller), place, 'Revtree']
+    .filter(Boolean)
+    .join(' – ');
 }
 
 /**
@@ -256,7 +277,9 @@ function frame(url, content) {
     html`<a href=${places.link(route)} aria-current=${places.route(url) === route ? 'page' : nothing}>${text}</a>`;
   return html`<header class="top ${isMenuOpen ? '' : 'folded'}">
       <a class="skip" href="#main" @click=${skip}>Skip to the content</a>
-      <a class="brand" href=${places.href('/')}><img src=${places.ICON} alt="" />Revtree</a>
+      <a class="brand" href=${places.href('/')}
+        ><img src=${places.ICON} alt="" /><bdi>${caller ? treeName(caller) : 'Revtree'}</bdi></a
+      >
       <button
         class="branch ${divergence ? 'other' : ''}"
         aria-haspopup="dialog"
@@ -275,8 +298,8 @@ function frame(url, content) {
       </button>
       <button class="menu" aria-expanded=${isMenuOpen} @click=${toggleMenu}>Menu</button>
       <nav aria-label="Main">
-        ${link('/log', 'History')} ${link('/branches', 'Branches')} ${link('/compare', 'Compare')}
-        ${proposalsLink(caller, url)} ${reconcilersLink(page, url)}
+        ${link('/overview', 'Overview')} ${link('/log', 'History')} ${link('/branches', 'Branches')}
+        ${link('/compare', 'Compare')} ${proposalsLink(caller, url)} ${reconcilersLink(page, url)}
       </nav>
       <form role="search" @submit=${(/** @type {Event} */ event) => search(url, entered(submitted(event), 'text'))}>
         <input
@@ -314,7 +337,8 @@ function frame(url, content) {
         ${caller?.session ? html`<button class="small" @click=${page.action(logOut)}>Log out</button>` : nothing}</span
       >
     </header>
-    ${deadlines} ${warnings(page)} ${divergence ? branchBar(page, divergence) : nothing}
+    ${shown?.view?.hasBanners ? nothing : deadlines} ${shown?.view?.hasBanners ? nothing : warnings(page)}
+    ${divergence ? branchBar(page, divergence) : nothing}
     <main id="main">${notice ? html`<p class="problem notice" role="alert">${notice}</p>` : nothing}${content}</main>
     ${toasts}`;
 }

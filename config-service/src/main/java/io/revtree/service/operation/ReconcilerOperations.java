@@ -14,6 +14,7 @@ import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Mark;
@@ -22,12 +23,14 @@ import io.revtree.service.Page;
 import io.revtree.service.bind.Bind;
 import io.revtree.service.bind.NextPage;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.summary.NetChange;
 import io.revtree.status.Arrival;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -248,4 +251,25 @@ public interface ReconcilerOperations {
             return new NoContent();
         }
     }
+
+    /**
+     * Returns the failures of all reconcilers with their causes, and the net change of the last hour.
+     *
+     * @param at the revision whose change is wanted; by default the served branch
+     */
+    @Served(rpc = "GetOverview", method = "GET", path = "/v1/overview", role = READ)
+    record GetOverview(@Nullable String at) implements Operation<Overview> {
+        @Override
+        public Overview run(Context call) {
+            return new Overview(
+                    call.tree().failures(), NetChange.since(Instant.now().minus(Duration.ofHours(1)), call.tree(), at));
+        }
+    }
+
+    /**
+     * The facts of an incident that the lists of reconcilers, deadlines and proposals lack.
+     *
+     * @param failures the 20 largest groups of each reconciler; none for one that cannot work
+     */
+    record Overview(List<FailureGroup> failures, NetChange lastHour) {}
 }

@@ -16,6 +16,7 @@ import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.TransactionId;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.Comparison;
@@ -291,6 +292,11 @@ public final class RootService implements TreeService {
     @Override
     public Map<CommitId, OwnTargets> ownTargets(String reconciler, List<CommitId> commits) {
         return Bridge.CORE.ownTargets(root, permit.readable(), reconciler, commits);
+    }
+
+    @Override
+    public List<FailureGroup> failures() {
+        return Bridge.CORE.failures(root, permit.readable());
     }
 
     @Override

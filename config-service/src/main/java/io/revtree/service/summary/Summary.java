@@ -38,8 +38,11 @@ public record Summary(int removed, int moved, int updated, int added, int groupC
 
     /** Returns the overview whose groups begin at an offset. */
     public static Summary of(ChangeSummary all, int offset) {
-        List<ChangeGroup> page =
-                all.groups().stream().skip(offset).limit(GROUPS_MAX).toList();
+        return of(all, offset, GROUPS_MAX);
+    }
+
+    static Summary of(ChangeSummary all, int offset, int limit) {
+        List<ChangeGroup> page = all.groups().stream().skip(offset).limit(limit).toList();
         Iterator<ConfigChange> examples = all.examples(page).iterator();
         List<ListedGroup> groups = new ArrayList<>();
         for (ChangeGroup group : page) {

@@ -9,6 +9,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.InvalidNameException;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.check.gate.Candidate;
@@ -347,6 +348,22 @@ public final class Ledgers implements Reconcilers, Workflow {
                 ids.stream().map(id -> repository.find(id.toString())).toList();
         return reader.ask((report, holder) ->
                 shown(report).ownTargets(repository, commits, reader.ownTargets(), branches.deadlines()));
+    }
+
+    /** Returns the largest groups of failures of each reconciler. */
+    public List<FailureGroup> failures() {
+        VisibleCommits commits = new VisibleCommits(visible);
+        List<FailureGroup> all = new ArrayList<>();
+        for (String name : names()) {
+            try {
+                all.addAll(reader(name)
+                        .ask((report, holder) ->
+                                shown(report).failures(repository, commit -> commits.of(repository, commit))));
+            } catch (ReconcilerException | CorruptObjectException e) {
+                LOG.debug("The reconciler {} is gone, or its status has a problem", name, e);
+            }
+        }
+        return all;
     }
 
     /** Returns the reach of a previewed commit with some moves, for each reconciler of its branch. */

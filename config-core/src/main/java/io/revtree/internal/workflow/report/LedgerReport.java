@@ -1,10 +1,12 @@
 package io.revtree.internal.workflow.report;
 
+import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -41,6 +43,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,6 +66,7 @@ public final class LedgerReport {
     private final VisibleTargets visible;
     private final Map<SetState, LedgerReport> parts = new ConcurrentHashMap<>();
     private volatile @Nullable Totals totals;
+    private volatile @Nullable List<FailureGroup> failures;
 
     /** The sums over all pending targets. The lists have the first commit that each due or failing target needs. */
     private record Totals(
@@ -337,6 +341,23 @@ public final class LedgerReport {
             }
         }
         return conditions().limit(new Progress(!targets.isEmpty(), isApplied, null, null), at, targets);
+    }
+
+    /** Returns the largest groups of failures, with commits as the caller sees them. */
+    public List<FailureGroup> failures(Repository repository, Function<CommitObject, Commit> shown) {
+        List<FailureGroup> known = failures;
+        if (known == null) {
+            known = new FailureReport(name, records, visible, new Timeline(repository, head()))
+                    .groups(
+                            holds,
+                            row -> {
+                                String path = Records.path(row);
+                                return error(path, row, visible.isAll() ? null : records.result(path));
+                            },
+                            shown);
+            failures = known;
+        }
+        return known;
     }
 
     public List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {

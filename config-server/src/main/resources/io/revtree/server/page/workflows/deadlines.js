@@ -7,6 +7,7 @@ import * as places from '../client/places.js';
 import {element, refocus} from '../widgets/dom.js';
 import '../widgets/keyed-list.js';
 import {dismiss, isDismissed} from './dismissed.js';
+import {drawAll} from './status.js';
 
 /** The pause between polls: after the view has changed, while commits wait, and while none does. */
 const SOON_MILLIS = 1000;
@@ -38,6 +39,13 @@ const TICK_MILLIS = 250;
  */
 const rows = new Map();
 
+/**
+ * The server's recent rollbacks, also the dismissed ones; null until it has answered.
+ * @type {Deadline[] | null}
+ */
+let recent = null;
+
+let drawnNews = '';
 let isFollowing = false;
 let onEnd = () => {};
 let isUnreachable = false;
@@ -55,10 +63,22 @@ let news = '';
 export const deadlines = document.createElement('div');
 deadlines.className = 'deadlines';
 
+/** The same commits for the overview, which has no banner. Dismissed rollbacks stay in it. */
+export const deadlineList = document.createElement('div');
+
 /** @param {Deadline} status */
 const hasEnded = ({state}) => state === 'CONFIRMED' || state === 'TAKEN_BACK';
 
 const open = () => [...rows.values()].filter(({status}) => !hasEnded(status));
+
+/** Counts the commits that need a person. A rollback counts until it is dismissed. */
+export const deadlineNews = () => ({
+  waiting: open().length,
+  overdue: open().filter((row) => verdict(row)[0] === 'overdue').length,
+  takenBack: [...rows.values()].filter(({status}) => status.state === 'TAKEN_BACK').length,
+  isRead: !!recent,
+  isUnreachable,
+});
 
 /** @param {Deadline} status */
 const nameOf = ({subject, commit}) => subject || places.revision(commit);
@@ -107,6 +127,7 @@ async function poll() {
   try {
     /** @type {{items: Deadline[], taken_back?: Deadline[]}} */
     const {items, taken_back = []} = await ask('GET', '/v1/unconfirmed');
+    recent = taken_back;
     for (const status of taken_back.toReversed()) if (!isDismissed(status.commit)) learn(status, began);
     for (const status of items) learn(status, began);
     for (const {status} of open().filter((row) => row.since < began)) {
@@ -121,14 +142,14 @@ async function poll() {
   } finally {
     isPolling = false;
     // A view that changed meanwhile has asked for an earlier poll.
-    const regular = performance.now() + (open().length ? WAITING_MILLIS : RESTING_MILLIS);
+    const regular =
+      performance.now() + ((open().length || isUnreachable) && !document.hidden ? WAITING_MILLIS : RESTING_MILLIS);
     nextPoll = nextPoll > began ? Math.min(nextPoll, regular) : regular;
   }
   draw();
 }
 
 function tick() {
-  if (document.hidden) return;
   const now = performance.now();
   if (!isPolling && now >= nextPoll) poll();
   if (!rows.size) return;
@@ -221,11 +242,15 @@ function actions(status) {
     html`<button class=${kind} aria-label="${text}: ${nameOf(status)}" @click=${run}>${text}</button>`;
   if (hasEnded(status)) {
     return html`${state === 'TAKEN_BACK' && result ? html`<a href=${places.link(`/commit/${result}`)}>See what went back</a>` : nothing}
-    ${button('Dismiss', '', () => {
-      dismiss(commit);
-      rows.delete(commit);
-      draw();
-    })}`;
+    ${
+      rows.has(commit)
+        ? button('Dismiss', '', () => {
+            dismiss(commit);
+            rows.delete(commit);
+            draw();
+          })
+        : nothing
+    }`;
   }
   if (!status.may_decide || state === 'CONFIRMING') return nothing;
   return html`${state === 'WAITING' ? button('Confirm', 'main', () => decide(commit, '/v1/confirm')) : nothing}
@@ -276,7 +301,7 @@ function overview() {
 }
 
 function draw() {
-  const focused = element(':focus', deadlines);
+  const focused = element(':focus', deadlines) ?? element(':focus', deadlineList);
   const lines = new Map([...rows].map(([commit, row]) => [commit, line(row)]));
   const away = html`<p class="warning" role="status">The state cannot be read from the server. The time runs on.</p>`;
   render(
@@ -291,6 +316,21 @@ function draw() {
       }`,
     deadlines,
   );
+  const dismissed = (recent ?? []).filter(({commit}) => !rows.has(commit));
+  render(
+    rows.size + dismissed.length
+      ? html`<keyed-list role="list" .items=${lines}></keyed-list
+          >${dismissed.map((status) => line({status, since: 0}))}`
+      : html`<p class="note">${recent && !isUnreachable ? 'None.' : 'Unknown.'}</p>`,
+    deadlineList,
+  );
+  const counted = JSON.stringify(deadlineNews());
+  if (counted !== drawnNews) drawAll();
+  drawnNews = counted;
   // A button goes when its work is done.
-  if (focused && !focused.isConnected) refocus(element('section', deadlines));
+  if (focused && !focused.isConnected) refocus(element('.deadlines section'));
 }
+
+document.addEventListener('visibilitychange', () => {
+  if (!document.hidden) nextPoll = 0;
+});

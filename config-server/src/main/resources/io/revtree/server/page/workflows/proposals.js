@@ -107,7 +107,7 @@ export const refreshing = (page, read, shown) => async (left) => {
 };
 
 /** @param {Proposal} proposal */
-const row = (proposal) =>
+export const proposalRow = (proposal) =>
   html`<li class="ref">
     <span class="name">
       <a class="item" href=${hrefOf(proposal)}><bdi>${titleOf(proposal)}</bdi></a>
@@ -136,7 +136,7 @@ export async function proposalsView(page, url) {
       ${
         answer.proposals.length
           ? html`<ol class="panel bare">
-              ${answer.proposals.map(row)}
+              ${answer.proposals.map(proposalRow)}
             </ol>`
           : html`<div class="panel blank">
               <p><b>${all ? 'There are no proposals.' : 'No proposal waits for a review.'}</b></p>

@@ -9,6 +9,9 @@ const BUSY_MILLIS = 1000;
 const RESTING_MILLIS = 3000;
 const DORMANT_MILLIS = 60_000;
 
+/** The shortest pause in a hidden tab, which polls only for the alarm in its title. */
+const HIDDEN_MILLIS = 15_000;
+
 /**
  * A pause is at least this many times as long as the quicker of the last two polls, which bounds the load that one tab causes. The first
  * poll after a change of a whole fleet is slow, and must not freeze the picture of its waves.
@@ -23,9 +26,9 @@ const STALE_MILLIS = 10_000;
 
 /**
  * The last answer. `problem` tells why there is no newer one, and `skewMillis` how far the server's clock is ahead.
- * @type {{reconcilers: Reconciler[], problem: string, skewMillis: number}}
+ * @type {{reconcilers: Reconciler[], problem: string, skewMillis: number, isRead: boolean}}
  */
-export const status = {reconcilers: [], problem: '', skewMillis: 0};
+export const status = {reconcilers: [], problem: '', skewMillis: 0, isRead: false};
 
 /** @type {Promise<unknown> | null} */
 let firstPoll = null;
@@ -34,6 +37,7 @@ let earliest = 0;
 let lastPollMillis = 0;
 let turn = 0;
 let reload = () => true;
+let onDraw = () => {};
 
 /**
  * The reconcilers for which feeds were last chosen; null if no view has asked for one since they changed.
@@ -134,7 +138,9 @@ customElements.define('live-status', LiveStatus);
 const drawn = () => /** @type {LiveStatus[]} */ (elements('live-status'));
 const drawnFeeds = () => [...new Set(drawn().flatMap(({feed}) => feed ?? []))];
 
-function drawAll() {
+/** Draws all live elements again, and the title of the tab. */
+export function drawAll() {
+  onDraw();
   document.body.classList.toggle('outdated', !!status.problem);
   for (const one of drawn()) one.draw();
 }
@@ -171,13 +177,13 @@ export async function poll() {
     /** @type {Reconcilers} */
     const {now, items} = await get('/v1/reconcilers');
     if (mine !== turn) return;
-    Object.assign(status, {reconcilers: items, skewMillis: Date.parse(now) - Date.now()});
+    Object.assign(status, {reconcilers: items, isRead: true, skewMillis: Date.parse(now) - Date.now()});
     if (followed !== null && followed !== names() && reload()) followed = null;
     const isAtRest = items.every((one) => one.arrived);
     // A retry can come and go between two polls, without a commit.
     const period = Math.floor(began / STALE_MILLIS);
     const stamp = isAtRest ? JSON.stringify([period, items.map(({name, commit}) => [name, commit])]) : '';
-    if (items.length) await Promise.all(drawnFeeds().map((feed) => feed.update(stamp)));
+    if (items.length && !document.hidden) await Promise.all(drawnFeeds().map((feed) => feed.update(stamp)));
     status.problem = '';
     if (items.some((one) => (one.due || one.rollouts?.open.length) && one.instance)) pauseMillis = BUSY_MILLIS;
     else if (!items.length) pauseMillis = DORMANT_MILLIS;
@@ -185,16 +191,15 @@ export async function poll() {
     const problem = asProblem(caught);
     if (mine !== turn) return;
     status.problem = problem.message;
-    if (!status.reconcilers.length) pauseMillis = DORMANT_MILLIS;
   } finally {
     clearTimeout(overdue);
   }
   drawAll();
-  if (mine !== turn || document.hidden || !firstPoll) return;
+  if (mine !== turn || !firstPoll) return;
   const ended = performance.now();
   earliest = ended + Math.max(BUSY_MILLIS / 2, PAUSE_FACTOR * Math.min(ended - began, lastPollMillis));
   lastPollMillis = ended - began;
-  plan(pauseMillis);
+  plan(Math.max(pauseMillis, document.hidden ? HIDDEN_MILLIS : 0));
 }
 
 function cancel() {
@@ -212,9 +217,10 @@ function plan(pauseMillis) {
  * Begins to poll, unless that has begun.
  * @param {() => boolean} changed is called when reconcilers have come or gone, so that the view needs other feeds; it is called
  *     again if it returns false
+ * @param {() => void} redrawn is called whenever the status is drawn
  */
-export function startPolling(changed) {
-  reload = changed;
+export function startPolling(changed, redrawn) {
+  [reload, onDraw] = [changed, redrawn];
   firstPoll ??= poll();
 }
 
@@ -224,6 +230,5 @@ export function pollSoon() {
 }
 
 document.addEventListener('visibilitychange', () => {
-  if (document.hidden) cancel();
-  else if (firstPoll) poll();
+  if (!document.hidden && firstPoll) poll();
 });
