@@ -35,6 +35,7 @@ import io.revtree.store.KvStores;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnacknowledgedWriteException;
 import java.io.File;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,11 +121,31 @@ class AlertRulesTest {
             expect("server_access_broken 1.0", "RevtreeAccessFileBroken");
             Files.writeString(access, RULES);
             expect("server_access_broken 0.0");
+            refuseANotification(folder);
             loseAnAnswer();
             loseTheStore();
             expect("reconcilers 0.0");
         }
         timeline.check(Files.readString(Path.of("../docs/operations/metrics.md")), folder);
+    }
+
+    /** Uses a tree of its own, so that the other faults do not fail its notifications. */
+    @SuppressWarnings("try") // the server only has to run
+    private void refuseANotification(Path folder) throws IOException {
+        String text =
+                "{page: 'https://config.example', receivers: {ops: {url: '%s', format: slack, events: [commit]}}}";
+        try (WebhookInbox inbox = new WebhookInbox();
+                ConfigRoot other = ConfigRoot.open(KvStores.open("memory:"), Network.getDefaultInstance());
+                RevtreeServer server = TestServers.builder(other)
+                        .notifications(Files.writeString(folder.resolve("notify.yaml"), text.formatted(inbox.url("/"))))
+                        .metrics(new ServerMetrics(registry))
+                        .start()) {
+            inbox.status = post -> 503;
+            change(other);
+            expect("server_notify_failing{receiver=\"ops\"} 1.0", "RevtreeNotificationsFail");
+            inbox.status = post -> 204;
+            expect("server_notify_failing{receiver=\"ops\"} 0.0");
+        }
     }
 
     private void troubleAReconciler() {

@@ -225,7 +225,7 @@ class NotifyTest {
 
     @Test
     @Tag("ci")
-    void aServerThatIsKilledDuringADeliveryIsFollowedByAnother() throws IOException {
+    void eachServerThatIsKilledDuringADeliveryIsFollowedByAnother() throws IOException {
         Path file = receiver("commit, rollback");
         List<Process> servers = new CopyOnWriteArrayList<>();
         try (RevtreeServer shared =
@@ -238,7 +238,7 @@ class NotifyTest {
                             .isTrue();
                 }
                 inbox.status = post -> {
-                    if (inbox.posts.size() == 5) {
+                    if (inbox.posts.size() == 5 || inbox.posts.size() == 13) {
                         String lease = new String(
                                 Objects.requireNonNull(store.readRef("leases/notify/ops")),
                                 StandardCharsets.ISO_8859_1);
@@ -253,10 +253,16 @@ class NotifyTest {
                     root.setField("/devices/olt-1", "vlan", vlan);
                     commits.add(root.head().commit().id().toString());
                 }
-                commits.add(5, commits.get(5));
-                RunningCommand.await(() -> inbox.posts.size() >= commits.size(), inbox.posts::toString);
-                assertThat(inbox.posts)
-                        .extracting(post -> post.verified(SECRET).get("commit").getAsString())
+
+                RunningCommand.await(() -> servers.stream().noneMatch(Process::isAlive), inbox.posts::toString);
+                servers.add(serve(shared, file));
+                RunningCommand.await(
+                        () -> inbox.posts.stream().anyMatch(post -> post.body().contains(commits.get(19))),
+                        inbox.posts::toString);
+                assertThat(inbox.posts).as("with the two unanswered ones again").hasSizeGreaterThanOrEqualTo(22);
+                assertThat(inbox.posts.stream()
+                                .map(post -> post.verified(SECRET).get("commit").getAsString())
+                                .distinct())
                         .isEqualTo(commits);
                 assertThat(inbox.posts.stream()
                                 .map(post -> post.headers().get("webhook-id"))
