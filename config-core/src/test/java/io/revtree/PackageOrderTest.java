@@ -124,7 +124,7 @@ class PackageOrderTest {
 
     private static String layer(JavaClass type) {
         if (type.getPackageName().equals("io.revtree.internal.bridge")) {
-            boolean isAnswer = type.getName().matches(".*\\.(Reach|OwnTargets)\\b.*");
+            boolean isAnswer = type.getName().matches(".*\\.(Reach|OwnTargets|FailureGroup)\\b.*");
             return isAnswer ? "io.revtree.internal.workflow.report" : "front door";
         }
         if (type.getName().startsWith("io.revtree.proposal.ProposalRecords")) {

@@ -15,6 +15,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Timeout;
 
 /**
  * Measures the size of PostgreSQL's tables and indexes under 100 commits a second to a tree of 10,000 children, with a prune and a
@@ -72,6 +73,7 @@ public class PostgresGrowth extends SideBySide {
     }
 
     @Benchmark
+    @Timeout(time = 1, timeUnit = TimeUnit.DAYS)
     public void steady(Sizes sizes) throws SQLException, InterruptedException {
         Units units = new Units(10_000, 1);
         try (EngineStore engine = EngineStore.open(postgres);

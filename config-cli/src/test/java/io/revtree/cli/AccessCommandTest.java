@@ -3,6 +3,10 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,7 +87,8 @@ class AccessCommandTest {
         String token = revtree.run("token", "bologna", "--role", "write", "--tokens", tokens)
                 .lines()
                 .get(0);
-        try (RunningCommand server = revtree.start("serve", "--listen", "0", "--tokens", tokens, "--access", EXAMPLE)) {
+        try (RunningCommand server =
+                revtree.start("serve", "--listen", "0", "--tokens", tokens, "--access", EXAMPLE, "--name", "staging")) {
             server.awaitPrinted("this link opens the web interface");
             assertThat(server.printed()).containsSubsequence("?code=", "this link");
             String url = Pattern.compile("http://127\\.0\\.0\\.1:\\d+(?=/login)")
@@ -92,6 +97,14 @@ class AccessCommandTest {
                     .map(MatchResult::group)
                     .findFirst()
                     .orElseThrow();
+            HttpRequest caller = HttpRequest.newBuilder(URI.create(url + "/v1/caller"))
+                    .header("Authorization", "Bearer " + token)
+                    .build();
+            assertThat(HttpClient.newHttpClient()
+                            .sendAsync(caller, BodyHandlers.ofString())
+                            .join()
+                            .body())
+                    .contains("\"tree\":\"staging\"");
             CommandLineRun client = new CommandLineRun(folder)
                     .with("REVTREE_STORE", "")
                     .with("REVTREE_SERVER", url)

@@ -90,7 +90,7 @@ class MetricTablesTest {
             // AlertRulesTest runs the rules, but only where promtool is installed.
             String page = Files.readString(Path.of("..", PAGE));
             assertThat(registry.scrape()).contains(found("revtree_\\w+", page));
-            assertThat(found("(?<=\\$labels\\.)\\w+", page)).isSubsetOf("job", "instance", "reconciler");
+            assertThat(found("(?<=\\$labels\\.)\\w+", page)).isSubsetOf("job", "instance", "reconciler", "receiver");
         }
     }
 

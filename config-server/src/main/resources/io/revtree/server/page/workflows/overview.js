@@ -5,11 +5,11 @@ import {get} from '../client/api.js';
 import * as places from '../client/places.js';
 import {schemaChanges} from '../changes/changes.js';
 import {counts, groupCards} from '../changes/groups.js';
-import {alarms, isUnknown, stoppages, total} from '../workflows/alarms.js';
-import {deadlineList, deadlineNews} from '../workflows/deadlines.js';
-import {failureCard} from '../workflows/failure-groups.js';
-import {openProposals, proposalRow, refreshing} from '../workflows/proposals.js';
-import {poll, showStatus, status} from '../workflows/status.js';
+import {alarms, isUnknown, stoppages, total} from './alarms.js';
+import {deadlineList, deadlineNews} from './deadlines.js';
+import {failureCard} from './failure-groups.js';
+import {openProposals, proposalRow, refreshing} from './proposals.js';
+import {poll, showStatus, status} from './status.js';
 
 const PROPOSALS_MAX = 5;
 
