@@ -24,6 +24,7 @@ import org.openjdk.jmh.annotations.State;
 public class EngineImports extends SideBySide {
 
     private static final int WARMUP_ROUNDS = 2;
+    private static final int ONE_MESSAGE_MAX = 500_000;
 
     /** URL of the server, with {@link EngineStore#TREE} for the name of the tree. */
     @Param("")
@@ -101,10 +102,12 @@ public class EngineImports extends SideBySide {
         rates.coldReadMillis = reads.millis();
     }
 
-    /** Opens the tree with empty caches and reads it as one message. */
+    /** Opens the tree with empty caches and reads it as one message, or as a stream if it is too large for that. */
     static void readAll(KvStore store, int count) {
         try (ConfigRoot root = ConfigRoot.load(store, Fleet.getDefaultInstance())) {
-            int found = root.getDeep("/", Fleet.class).getUnitsCount();
+            long found = count <= ONE_MESSAGE_MAX
+                    ? root.getDeep("/", Fleet.class).getUnitsCount()
+                    : root.stream("/units", Unit.class).mapToLong(unit -> 1).sum();
             if (found != count) {
                 throw new IllegalStateException("read " + found + " children instead of " + count);
             }
