@@ -73,6 +73,7 @@
     <version.cassandra-driver>4.19.4</version.cassandra-driver>
     <!-- The one that protovalidate is built with, as is RE2/J. -->
     <version.cel>0.14.0</version.cel>
+    <version.checker-qual>3.55.1</version.checker-qual>
     <version.commons-pool2>2.13.1</version.commons-pool2>
     <version.consul-client>1.12.1</version.consul-client>
     <version.errorprone-annotations>2.48.0</version.errorprone-annotations>

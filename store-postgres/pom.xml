@@ -44,6 +44,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- The compiler warns of pgjdbc's annotations without it. -->
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>${version.checker-qual}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
     </dependency>

@@ -72,9 +72,10 @@ class PostgresFaultsIT {
     }
 
     private static void assertThatStandbyIsRefused(String standby) {
-        assertThatThrownBy(() -> KvStores.open(UrlOptions.with(standby, "requestTimeout=1s")))
-                .hasMessageContaining("is a standby");
-        Eventually.holds("a data source on the standby is refused", () -> {
+        Eventually.holds("the standby is refused, and not merely slow", () -> {
+            assertThatThrownBy(() -> KvStores.open(UrlOptions.with(standby, "requestTimeout=1s"))
+                            .close())
+                    .hasMessageContaining("is a standby");
             StoreUrl brief = StoreUrl.parse("postgresql:?requestTimeout=500ms");
             assertThatThrownBy(() -> PostgresStoreProvider.open(brief, PlainPostgres.dataSource(standby))
                             .close())
@@ -124,8 +125,10 @@ class PostgresFaultsIT {
                 KvStore impatient = openImpatient(url());
                 Connection other = lockRef(store)) {
             // The driver sends a statement differently once it is prepared.
-Eventually.holds("a write fails its comparison", () -> !impatient.compareAndSetRef("other", bytes("old"), bytes("new")));
-assertThatThrownBy(() -> impatient.compareAndSetRef("r", bytes("old"), bytes("new")))
+            Eventually.holds(
+                    "a write fails its comparison",
+                    () -> !impatient.compareAndSetRef("other", bytes("old"), bytes("new")));
+            assertThatThrownBy(() -> impatient.compareAndSetRef("r", bytes("old"), bytes("new")))
                     .hasMessageContaining("requestTimeout");
 
             Eventually.holds(

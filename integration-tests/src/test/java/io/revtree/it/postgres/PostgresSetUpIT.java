@@ -1,6 +1,5 @@
 package io.revtree.it.postgres;
 
-import java.util.UUID;
 import static io.revtree.it.Blobs.bytes;
 import static io.revtree.it.postgres.PlainPostgres.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +29,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,8 +69,42 @@ class PostgresSetUpIT {
         Throwable refusal = catchThrowable(() -> KvStores.open(limited));
         assertThat(refusal).isExactlyInstanceOf(StoreException.class).hasMessageContaining("permission denied");
 
-        run(url(), String.valueOf(refusal.getMessage()).split("\n", 2)[1].replace("the_user", name));
+        run(
+                url(),
+                String.valueOf(refusal.getMessage())
+                        .lines()
+                        .findFirst()
+                        .orElseThrow()
+                        .split("there: ", 2)[1]
+                        .replace("the_user", name));
         assertWorks(KvStores.open(limited));
+    }
+
+    @Test
+    void aUserWhoseTransactionsAreReadOnlyCanRead() {
+        assertWorks(KvStores.open(url()));
+        run(url(), "CREATE USER " + name + " PASSWORD 'x' IN ROLE pg_read_all_data");
+        run(url(), "ALTER USER " + name + " SET default_transaction_read_only = on");
+
+        try (KvStore store =
+                KvStores.open(url().replaceFirst("//.*@", "//") + "&connect_timeout=60&password=x&user=" + name)) {
+            assertThat(store.listRefs("")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aDeleteLeavesTheOtherPartitionsOfAPartitionedTableAlone() {
+        run(url(), """
+                CREATE SCHEMA %1$s; SET search_path = %1$s;
+                CREATE TABLE revtree_blobs (tree text, id bytea, written bigint, data bytea, PRIMARY KEY (tree, id)) PARTITION BY LIST (tree);
+                CREATE TABLE one PARTITION OF revtree_blobs FOR VALUES IN ('%1$s');
+                CREATE TABLE others PARTITION OF revtree_blobs DEFAULT;
+                INSERT INTO revtree_blobs VALUES ('other', 'id', 0, 'data')""".formatted(name));
+
+        assertWorks(KvStores.open(url() + "&schema=" + name));
+
+        assertThat(run(url(), "SELECT array_agg(tree) FROM " + name + ".revtree_blobs"))
+                .isEqualTo("{other}");
     }
 
     @Test

@@ -15,23 +15,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of pgjdbc for a store's URL, completed by the environment variables of psql. Thread-safe. */
 final class DriverSettings {
-
-    /** The parameters of libpq that URLs commonly have. */
-    static final List<StoreOption> OPTIONS = Stream.of(
-                    "sslmode",
-                    "sslrootcert",
-                    "sslcert",
-                    "sslkey",
-                    "channel_binding",
-                    "application_name",
-                    "target_session_attrs")
-            .map(name -> new StoreOption(name, "as in libpq", null))
-            .toList();
 
     private static final int PORT = 5432;
     private static final Map<String, String> TLS_ALIASES =
@@ -68,11 +55,15 @@ final class DriverSettings {
     /** Returns the settings for one login. Secrets are read each time, so they can be rotated. Without a password, the driver reads .pgpass. */
     Properties properties() {
         Properties properties = new Properties();
-        properties.put("user", orVariable(url.user(), "PGUSER").orElse(System.getProperty("user.name")));
-        orVariable(url.password(), "PGPASSWORD").ifPresent(password -> properties.put("password", password));
+        properties.put(
+                "user", nonEmpty(url.user()).or(() -> parameter("user")).orElse(System.getProperty("user.name")));
+        nonEmpty(url.password())
+                .or(() -> parameter("password"))
+                .ifPresent(password -> properties.put("password", password));
         properties.put("ApplicationName", url.option("application_name", "revtree"));
         properties.put("channelBinding", choice("channel_binding", "prefer", "disable", "prefer", "require"));
-        properties.put("targetServerType", "primary");
+        // The driver would also refuse a user whose transactions are read-only. Each request refuses a standby anyway.
+        properties.put("targetServerType", hosts.size() > 1 ? "primary" : "any");
         properties.put("hostRecheckSeconds", "0");
         properties.put("tcpKeepAlive", "true");
         String seconds = String.valueOf(connectTimeout.plusMillis(999).toSeconds());
@@ -127,16 +118,15 @@ final class DriverSettings {
     }
 
     private Optional<String> parameter(String name) {
-        return orVariable(url.option(name), variableOf(name));
+        return nonEmpty(url.option(name)).or(() -> nonEmpty(environment.apply(variableOf(name))));
     }
 
     private static String variableOf(String parameter) {
         return "PG" + parameter.replace("_", "").toUpperCase(Locale.ROOT);
     }
 
-    private Optional<String> orVariable(@Nullable String given, String variable) {
-        return Optional.ofNullable(given == null || given.isEmpty() ? environment.apply(variable) : given)
-                .filter(value -> !value.isEmpty());
+    private static Optional<String> nonEmpty(@Nullable String value) {
+        return Optional.ofNullable(value).filter(text -> !text.isEmpty());
     }
 
     /** Returns the servers and the database, without secrets. */

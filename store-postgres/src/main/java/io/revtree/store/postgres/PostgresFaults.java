@@ -38,7 +38,7 @@ record PostgresFaults(String place, PostgresTables tables) {
     StoreException ofStatement(SQLException failure, boolean mayHaveWritten) {
         String text = place + ": " + words(failure);
         if (isAnswerLost(failure)) {
-            text += "; check the server, the network and requestTimeout";
+            text += "; check the server, any synchronous standby, the network and requestTimeout";
             return mayHaveWritten
                     ? new UnknownOutcomeException(text + ". The write may have happened", failure)
                     : new StoreUnavailableException(text, failure);
@@ -51,7 +51,7 @@ record PostgresFaults(String place, PostgresTables tables) {
             case "42P05", "26000" -> "; behind PgBouncer, give the DataSource prepareThreshold=0";
             case "42P01" -> "; restore the tables, or open the store again to create empty ones";
             case "42501", "3F000" ->
-                "; the user needs USAGE on an existing schema, and an administrator must run there:\n"
+                "; the user needs USAGE on an existing schema, and an administrator must run there: "
                         + tables.definition()
                         + tables.sql("GRANT SELECT, INSERT, UPDATE, DELETE ON {blobs}, {refs}, {moments} TO the_user;");
             default -> "";
@@ -87,13 +87,12 @@ record PostgresFaults(String place, PostgresTables tables) {
                     ? "the server is a standby or read-only; list the primary in the URL"
                     : failure.getCause() + "; check the address, and that the server runs";
         }
-        if (isDown(failure)) {
-            return words(failure);
-        }
-        return words(failure)
-                + (state(failure).equals("08006")
-                        ? "; check sslmode, the host's name, and the files sslrootcert (ca), sslcert and sslkey"
-                        : "; check the database, the user, sslmode, and the password in the URL, PGPASSWORD or .pgpass");
+        String remedy = switch (state(failure)) {
+            case "08006" -> "sslmode, the host's name, and the files sslrootcert (ca), sslcert and sslkey";
+            case "08P01" -> "the login, and the log of any pooler";
+            default -> "the database, the user, sslmode, and the password in the URL, PGPASSWORD or .pgpass";
+        };
+        return words(failure) + (isDown(failure) ? "" : "; check " + remedy);
     }
 
     /** Throws if an administrator has cancelled the wait for a synchronous standby, after which the server reports success. */

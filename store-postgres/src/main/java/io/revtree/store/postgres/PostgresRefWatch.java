@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PostgresRefWatch {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PostgresRefWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.postgres.RefWatch");
 
     private final RefHints hints = new RefHints();
     private final AtomicBoolean started = new AtomicBoolean();

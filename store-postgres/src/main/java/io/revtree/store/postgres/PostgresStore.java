@@ -154,11 +154,13 @@ final class PostgresStore implements KvStore {
         for (byte[][] batch : batches(ids)) {
             // FOR UPDATE waits for a concurrent write, and then compares its date. A server that has lost the moment
             // deletes nothing.
+            // The last line, which no index serves, is for partitioned tables, where rows share a ctid.
             Sql delete = sql("""
                     DELETE FROM {blobs} WHERE ? <= (SELECT moment FROM {moments} WHERE tree = ?) AND ctid = ANY (ARRAY(
                         SELECT place FROM unnest(?::bytea[]) unwanted,
                             LATERAL (SELECT ctid AS place FROM {blobs} WHERE tree = ? AND id = unwanted AND written < ? FOR UPDATE) found))
-                    """, before.value(), tree, batch, tree, before.value());
+                    AND (tree = ? AND id = ANY (?::bytea[]) AND written < ?) IS TRUE
+                    """, before.value(), tree, batch, tree, before.value(), tree, batch, before.value());
             requests.write(List.of(delete), row -> true);
         }
     }

@@ -32,6 +32,12 @@ public final class PostgresStoreProvider implements KvStoreProvider {
             new StoreOption("connections", "greatest number of connections", "10"),
             new StoreOption("connectTimeout", "longest wait for a connection to one server", "5s"));
 
+    private static final List<StoreOption> LIBPQ_OPTIONS = Stream.concat(
+                    Stream.of("user", "password", "application_name", "connect_timeout", "target_session_attrs"),
+                    Stream.of("sslmode", "sslrootcert", "sslcert", "sslkey", "channel_binding"))
+            .map(name -> new StoreOption(name, "as in libpq", null))
+            .toList();
+
     /** Creates the provider, as {@link java.util.ServiceLoader} does. */
     public PostgresStoreProvider() {}
 
@@ -42,14 +48,15 @@ public final class PostgresStoreProvider implements KvStoreProvider {
 
     @Override
     public List<StoreOption> options() {
-        return Stream.of(TREE_OPTIONS, CONNECTION_OPTIONS, DriverSettings.OPTIONS, TlsSettings.options())
+        return Stream.of(TREE_OPTIONS, CONNECTION_OPTIONS, LIBPQ_OPTIONS, TlsSettings.options())
                 .flatMap(List::stream)
                 .toList();
     }
 
     @Override
     public KvStore open(StoreUrl url) {
-        Duration timeout = url.duration("connectTimeout", Duration.ofSeconds(5), TIME_MIN, TIME_MAX);
+        long seconds = url.number("connect_timeout", 5, 1, TIME_MAX.toSeconds());
+        Duration timeout = url.duration("connectTimeout", Duration.ofSeconds(seconds), TIME_MIN, TIME_MAX);
         DriverSettings settings = new DriverSettings(url, timeout, System::getenv);
         int size = (int) url.number("connections", 10, 1, 1_000);
         return openOn(url, new PrimaryPool(settings, size, timeout), "PostgreSQL at " + settings);

@@ -17,7 +17,7 @@ record PostgresTables(String blobs, String refs, String moments) {
     }
 
     /**
-     * Returns the statements that create the tables. No column that changes is indexed, so a moving ref reuses the space of its page. Names
+     * Returns the statements that create the tables, on one line for errors. No column that changes is indexed, so a moving ref reuses the space of its page. Names
      * of refs are bytes, since the database's encoding may lack their characters.
      */
     String definition() {
@@ -27,7 +27,7 @@ record PostgresTables(String blobs, String refs, String moments) {
                 CREATE TABLE IF NOT EXISTS {refs} (tree text COLLATE "C", name bytea, value bytea NOT NULL,
                     PRIMARY KEY (tree, name)) WITH (fillfactor = 50);
                 CREATE TABLE IF NOT EXISTS {moments} (tree text COLLATE "C" PRIMARY KEY, moment bigint NOT NULL);
-                """);
+                """.replaceAll("\\s+", " "));
     }
 
     /** Looks for the tables first, since even {@code IF NOT EXISTS} needs the right to create them. */

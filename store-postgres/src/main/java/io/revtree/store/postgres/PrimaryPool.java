@@ -1,13 +1,12 @@
 package io.revtree.store.postgres;
 
-import java.sql.Statement;
-import java.sql.ResultSet;
-import org.postgresql.PGConnection;
 import com.zaxxer.hikari.HikariDataSource;
 import io.revtree.store.HostPort;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import org.postgresql.Driver;
+import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A pool of connections to the primary among the hosts of a URL. It starts with the first request. Thread-safe. */
@@ -56,8 +56,8 @@ final class PrimaryPool implements ConnectionSource {
         List<HostPort> hosts = settings.hosts();
         Properties properties = settings.properties();
         Map<HostPort, SQLException> failures = new LinkedHashMap<>();
-        for (int i = 0; i < hosts.size(); i++) {
-            int index = (lastPrimary + i) % hosts.size();
+        for (int i = 0, first = lastPrimary; i < hosts.size(); i++) {
+            int index = (first + i) % hosts.size();
             try {
                 Connection connection = connect(settings.jdbcUrl(hosts.get(index)), properties);
                 lastPrimary = index;

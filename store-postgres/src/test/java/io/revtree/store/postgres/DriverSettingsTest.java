@@ -22,7 +22,7 @@ class DriverSettingsTest {
     private static DriverSettings settings(String url, Map<String, String> variables) {
         StoreUrl parsed = StoreUrl.parse(url);
         parsed.checkOptions(new PostgresStoreProvider().options());
-        return new DriverSettings(parsed, Duration.ofSeconds(5), variables::get);
+        return new DriverSettings(parsed, Duration.ofSeconds(5), name -> variables.getOrDefault(name, ""));
     }
 
     @Test
@@ -60,7 +60,7 @@ class DriverSettingsTest {
             postgresql://db/net?target_session_attrs=standby | write one of primary
             postgresql://db/net?sslmode=verify-ca&sslrootcert=system | write sslmode=verify-full
             postgresql://db/net?sslrootcert=missing.crt | missing.crt
-            postgresql://db/net?connect_timeout=3 | connectTimeout
+            postgresql://db/net?currentSchema=net | schema
             """)
     void aWrongUrlIsRefusedWithARemedy(String url, String remedy) {
         assertThatThrownBy(() -> settings(url, Map.of()))
