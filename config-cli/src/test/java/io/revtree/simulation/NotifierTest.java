@@ -25,6 +25,7 @@ import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -134,6 +136,25 @@ class NotifierTest {
             Map<String, byte[]> refs = store.listRefs("");
             pass(10);
             assertThat(store.listRefs("")).containsExactlyInAnyOrderEntriesOf(refs);
+        });
+    }
+
+    @Test
+    void anIdleReceiverReadsLittleAndStillHearsAtOnce() throws InterruptedException {
+        AtomicInteger calls = new AtomicInteger();
+        KvStore counted = (KvStore) Proxy.newProxyInstance(
+                KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, (proxy, method, arguments) -> {
+                    calls.incrementAndGet();
+                    return method.invoke(store, arguments);
+                });
+        run(() -> {
+            serve(counted, new EventReceiver("ops", Set.of(EventKind.values()), Region.ALL, ops));
+            calls.set(0);
+            pass(62);
+            assertThat(calls).hasValueLessThan(150);
+            commit("one");
+            pass(2);
+            assertThat(ops.lines("title")).containsExactly("one");
         });
     }
 

@@ -4,6 +4,7 @@ import io.revtree.Commit;
 import io.revtree.deadline.DeadlineProtos;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
@@ -14,6 +15,7 @@ import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.proposal.ProposalEntries;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.proposal.ProposalProtos;
+import io.revtree.store.Registration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -76,6 +78,11 @@ public final class EventRecords {
 
     public List<Alarm> alarms(String reconciler) {
         return ledgers.alarms(reconciler);
+    }
+
+    /** Calls back when a branch or a side branch may have moved. The callback must not block, and may be missed. */
+    public Registration watch(Runnable moved) {
+        return repository.store().watchRefs(HeadRef.PREFIX, hint -> moved.run());
     }
 
     public Duration pollInterval() {

@@ -1,9 +1,12 @@
 package io.revtree.service.notify;
 
+import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
+import io.revtree.store.Registration;
+import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +26,12 @@ final class ReceiverLoop {
     private final Thread thread;
     private volatile boolean stopping;
     private volatile boolean isFailing;
+    private volatile boolean isHinted;
 
     // Only the thread uses these.
     private @Nullable LeaseKeeper lease;
     private long neededNanos;
+    private @Nullable Registration hints;
 
     ReceiverLoop(ConfigRoot root, EventRecords records, EventReceiver receiver) {
         this.records = records;
@@ -66,6 +71,7 @@ final class ReceiverLoop {
         long pollNanos = records.pollInterval().toNanos();
         try {
             while (!stopping) {
+                clearHint();
                 boolean hasMoved = false;
                 for (EventCursor cursor : cursors) {
                     hasMoved |= !stopping && cursor.advance(this::holdsLease);
@@ -79,13 +85,35 @@ final class ReceiverLoop {
                     if ((SystemCalls.nanoTime() - neededNanos) / IDLE_POLLS_MAX > pollNanos) {
                         release();
                     }
-                    SystemCalls.parkNanos(this, pollNanos);
+                    pause(pollNanos);
                 }
             }
         } finally {
             boolean unused = Thread.interrupted();
             release();
+            if (hints != null) {
+                hints.close();
+            }
         }
+    }
+
+    private void clearHint() {
+        isHinted = false;
+        try {
+            if (hints == null) {
+                hints = records.watch(() -> isHinted = true);
+            }
+        } catch (StoreException | ConfigException e) {
+            isHinted = true; // the cursors report the fault
+        }
+    }
+
+    /** A round takes several reads for each kind, so an idle receiver waits for a hint, and polls only in case that is lost. */
+    private void pause(long pollNanos) {
+        int polls = 0;
+        do {
+            SystemCalls.parkNanos(this, pollNanos);
+        } while (++polls < IDLE_POLLS_MAX && !isHinted && !stopping && !isFailing && lease == null);
     }
 
     private boolean holdsLease() {
