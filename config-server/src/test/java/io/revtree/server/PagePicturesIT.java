@@ -40,6 +40,7 @@ class PagePicturesIT {
                         .create(Inventory.network());
                 RevtreeServer server = RevtreeServer.builder(root)
                         .withoutLogin("Anna")
+                        .treeName("production")
                         .stopIdleMillis(1)
                         .start();
                 Browser browser = Browser.open(server)) {

@@ -48,7 +48,8 @@ final class ServedNetwork implements AutoCloseable {
         this.store = store;
         this.root = tree.apply(store);
         try {
-            server = settings.apply(RevtreeServer.builder(root).stopIdleMillis(1))
+            String name = System.getProperty("revtree.pictures") == null ? "" : "production";
+            server = settings.apply(RevtreeServer.builder(root).treeName(name).stopIdleMillis(1))
                     .start();
         } catch (IOException e) {
             throw new IllegalStateException(e);

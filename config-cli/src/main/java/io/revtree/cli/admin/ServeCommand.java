@@ -127,7 +127,7 @@ public final class ServeCommand extends StoreCommand {
             paramLabel = "NAME",
             description =
                     "The tree's name in the web interface, such as production. Default: the end of the store's URL.")
-    private @Nullable String name;
+    private @Nullable String treeName;
 
     @Option(names = "--strict", description = "Refuse edits that change READ_ONLY fields of existing nodes.")
     private boolean strict;
@@ -188,7 +188,7 @@ public final class ServeCommand extends StoreCommand {
             boolean isReadOnly = StoreUrl.parse(url).flag("readonly", false);
             RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())
                     .store(tree.store())
-                    .treeName(name == null ? store().treeName() : name)
+                    .treeName(treeName == null ? store().treeName() : treeName)
                     .keepDeadlines(!isReadOnly)
                     .tokens(tokens.open(terminal()))
                     .metrics(new ServerMetrics(registry));
