@@ -1,12 +1,12 @@
 package io.revtree.it.postgres;
 
-import java.util.UUID;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.KvStoreContract;
+import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 
 @DisplayName("PostgreSQL store, one server")
