@@ -34,7 +34,7 @@ public class PostgresGrowth extends SideBySide {
     public String postgres;
 
     /** Duration of the run. */
-    @Param("12")
+    @Param("8")
     public int minutes;
 
     /** Sizes in MB. */
