@@ -28,6 +28,7 @@ record RootParts(
         List<Workflow> workflows) {
     static RootParts of(Repository repository, SpanSizes spanSizes) {
         HistoryIndex index = new HistoryIndex(repository, spanSizes);
+        repository.commits().useShortcuts(index::reader);
         Branches branches = new Branches(repository, index);
         BranchWatchers watches = new BranchWatchers(repository);
         ProposalRecords proposals = new ProposalRecords(
@@ -37,7 +38,7 @@ record RootParts(
         StoredFolders folders = new StoredFolders(repository);
         // Deadlines come last, since their records copy the errors of reconcilers.
         List<Workflow> workflows = new ArrayList<>(List.of(proposals, folders, ledgers));
-        Deadlines deadlines = new Deadlines(repository, branches, ledgers, List.copyOf(workflows));
+        Deadlines deadlines = new Deadlines(repository, index, branches, ledgers, List.copyOf(workflows));
         workflows.add(deadlines);
         branches.guardWrites(List.copyOf(workflows));
         return new RootParts(repository, index, branches, watches, proposals, ledgers, folders, deadlines, workflows);

@@ -1,5 +1,7 @@
 package io.revtree;
 
+import io.revtree.store.KvStores;
+import java.util.stream.Stream;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.BlobId;
@@ -26,7 +28,18 @@ final class IndexedStores {
         };
     }
 
-    static void deleteIndex(KvStore store) {
+    /** Returns a store with all blobs and all other refs, also those that a backup leaves out. */
+static KvStore copyWithoutIndex(KvStore store) {
+KvStore copy = KvStores.open("memory:");
+try (Stream<BlobId> ids = store.scanBlobs()) {
+copy.limits().cut(store.readBlobs(ids.toList())).forEach(copy::writeBlobs);
+}
+store.listRefs("").forEach((name, value) -> copy.compareAndSetRef(name, null, value));
+deleteIndex(copy);
+return copy;
+}
+
+static void deleteIndex(KvStore store) {
         store.compareAndSetRef(INDEX, store.readRef(INDEX), null);
     }
 

@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.internal.history.index.SpanSizes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.sample.Adapter;
@@ -29,7 +30,7 @@ class RandomWaitingMovesTest {
                     VENDORS.forEach(
                             name -> start.addAdaptersBuilder().setId(name).setVendor(name));
                     try (KvStore store = KvStores.open("memory:");
-                            ConfigRoot root = ConfigRoot.create(store, start.build())) {
+                            ConfigRoot root = ConfigRoot.builder(store).spanSizes(new SpanSizes(2, 2)).create(start.build())) {
                         run(root, seed);
                     }
                 });

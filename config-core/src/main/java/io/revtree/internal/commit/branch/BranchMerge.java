@@ -42,7 +42,7 @@ public final class BranchMerge implements CommitAttempt {
     private final CommitKeys keys;
     private final Function<Conflict, MergeChoice> decide;
 
-    /** The last search for merge bases, which reads all commits since the branches forked. */
+    /** The last search for merge bases, which may read all commits since the branches forked. */
     private volatile @Nullable BaseSearch lastSearch;
 
     private record BaseSearch(CommitObject ours, HistoryCuts cuts, List<CommitObject> bases) {}

@@ -59,33 +59,44 @@ public final class Commits {
     private final ObjectReader reader;
     private final HistoryCutsSource source;
     private final Map<BlobId, CommitObject> unpublished;
+ private volatile Supplier<Shortcuts> shortcuts;
 
     /** Finds commits in a store, in the history that the cuts leave. */
     public Commits(KvStore store, ObjectReader reader, HistoryCutsSource source) {
-        this(store, reader, source, Map.of());
+        this(store, reader, source, Map.of(), () -> Shortcuts.NONE);
     }
 
     private Commits(
-            KvStore store, ObjectReader reader, HistoryCutsSource source, Map<BlobId, CommitObject> unpublished) {
+            KvStore store, ObjectReader reader, HistoryCutsSource source, Map<BlobId, CommitObject> unpublished, Supplier<Shortcuts> shortcuts) {
         this.store = store;
         this.reader = reader;
         this.source = source;
         this.unpublished = unpublished;
-    }
+this.shortcuts = shortcuts; }
+
+/** Lets searches take the shortcuts of an index, which can only be opened after these commits. */
+public void useShortcuts(Supplier<Shortcuts> ofIndex) {
+shortcuts = ofIndex;
+}
+
+/** Returns the shortcuts for one walk. */
+Shortcuts shortcuts() {
+return shortcuts.get();
+}
 
     /** Returns these commits and some that are not in the store yet. */
     public Commits with(Map<BlobId, CommitObject> more) {
-        return more.isEmpty() ? this : new Commits(store, reader, source, more);
+        return more.isEmpty() ? this : new Commits(store, reader, source, more, shortcuts);
     }
 
     /** Returns these commits with fixed cuts of history, whatever the cuts in the store become. */
     public Commits by(HistoryCuts cuts) {
-        return new Commits(store, reader, HistoryCutsSource.fixed(cuts), unpublished);
+        return new Commits(store, reader, HistoryCutsSource.fixed(cuts), unpublished, shortcuts);
     }
 
     /** Returns these commits without a cache: each is read from the store every time. */
     public Commits uncached() {
-        return new Commits(store, new ObjectReader(store, 0), source, unpublished);
+        return new Commits(store, new ObjectReader(store, 0), source, unpublished, () -> Shortcuts.NONE);
     }
 
     /** Returns the cuts as they were last read. */
@@ -254,11 +265,21 @@ public final class Commits {
      * cut.
      */
     public boolean descendsFrom(CommitObject newer, CommitObject older) {
-        return isFirstParentAncestor(older, newer) || anyDescendsFrom(List.of(newer), older);
+        return isFirstParentAncestor(older, newer) || search(() -> {
+PaintedWalk<Boolean> isReached = new PaintedWalk<>(this, Boolean::logicalOr);
+isReached.paint(newer, true);
+isReached.paint(older, false);
+Map.Entry<CommitObject, Boolean> next = isReached.take();
+while (!next.getKey().id().equals(older.id())) {
+isReached.paintOnwards(next.getKey(), true);
+next = isReached.take();
+}
+return next.getValue();
+});
     }
 
-    /** Returns whether one of these commits is {@code older} or descends from it. */
-    public boolean anyDescendsFrom(Collection<CommitObject> these, CommitObject older) {
+    /** Returns whether one of these commits is {@code older} or descends from it. It takes no shortcuts, since collections rely on it. */
+public boolean anyDescendsFrom(Collection<CommitObject> these, CommitObject older) {
         return search(() -> {
             Iterator<CommitObject> walk = new CommitIterator(this, these);
             while (walk.hasNext()) {

@@ -1,5 +1,9 @@
 package io.revtree.internal.history.index;
 
+import io.revtree.internal.commit.graph.Commits;
+import java.util.stream.LongStream;
+import io.revtree.internal.commit.graph.MergedCommits;
+import io.revtree.PrunedRevisionException;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
@@ -17,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * The places that each commit of a smallest span changed.
  *
  * @param commits the ids of the commits, newest first, and that of the parent of the last one
- * @param places the {@link ChangedPathHashes} of each commit
+ * @param each the change of each commit
  */
-record CommitChanges(List<BlobId> commits, List<int[]> places) {
+record CommitChanges(List<BlobId> commits, List<RecentChanges.Change> each) {
 
     /**
      * Finds the changes of a commit and its first-parent ancestors, and stops early at a cut.
@@ -29,7 +33,7 @@ record CommitChanges(List<BlobId> commits, List<int[]> places) {
     static CommitChanges of(SpanName span, Repository repository, RecentChanges recent) {
         CommitChanges changes = new CommitChanges(new ArrayList<>(List.of(span.commit())), new ArrayList<>());
         BlobId next = span.commit();
-        while (changes.places.size() < span.size()) {
+        while (changes.each.size() < span.size()) {
             RecentChanges.Change change = recent.take(next);
             if (change == null) {
                 changes.compare(line(repository, next, span.sequence() - span.size()), repository);
@@ -37,12 +41,29 @@ record CommitChanges(List<BlobId> commits, List<int[]> places) {
             }
             next = change.parent();
             changes.commits.add(next);
-            changes.places.add(change.places());
+            changes.each.add(change);
         }
         return changes;
     }
 
-    /** Returns a commit and its own first parents down to a sequence. */
+    /** Returns the {@link ChangedPathHashes} of each commit. */
+List<int[]> places() {
+return each.stream().map(RecentChanges.Change::places).toList();
+}
+
+/** Returns the oldest time among each commit and those that it has merged; none if some of these cannot be read. */
+List<Long> times(Commits history) {
+if (each.stream().noneMatch(RecentChanges.Change::isMerge)) {
+return each.stream().map(RecentChanges.Change::time).toList();
+}
+try {
+return LongStream.of(MergedCommits.oldestTimes(history, history.readAll(commits))).boxed().toList();
+} catch (CorruptObjectException | PrunedRevisionException gone) {
+return List.of();
+}
+}
+
+/** Returns a commit and its own first parents down to a sequence. */
     private static List<CommitObject> line(Repository repository, BlobId newest, long lowest) {
         CommitObject at = repository.commits().read(newest);
         Iterator<CommitObject> walk = repository.commits().firstParents(at, lowest, at.sequence() - lowest);
@@ -68,7 +89,7 @@ record CommitChanges(List<BlobId> commits, List<int[]> places) {
         for (int i : indexes) {
             int[] known = found.get(i);
             commits.add(line.get(i + 1).id());
-            places.add(known != null ? known : alone(context, line.get(i + 1), line.get(i)));
+            each.add(RecentChanges.Change.of(line.get(i), known != null ? known : alone(context, line.get(i + 1), line.get(i))));
         }
     }
 

@@ -60,46 +60,8 @@ public final class HistoryIndex implements CommitFollower {
     }
 
     /** Returns a reader for one question, which asks the store for the index when it first needs it. */
-    public Reader reader() {
-        return new Reader();
-    }
-
-    /** Searches in one state of the index. Not thread-safe. */
-    public final class Reader {
-
-        private @Nullable IndexTree index;
-
-        private Reader() {}
-
-        /** Returns whether spans end at a commit, so that a search can begin there. */
-        public boolean canBeginAt(CommitObject commit) {
-            return commit.sequence() > 0 && sizes.floor(commit.sequence()) == commit.sequence();
-        }
-
-        /** Returns the greatest sequence below that of a commit at which a search can begin; 0 for none. */
-        public long floorBelow(CommitObject commit) {
-            return sizes.floor(Math.max(0, commit.sequence() - 1));
-        }
-
-        /**
-         * Begins a search.
-         *
-         * @param from a commit that {@link #canBeginAt} allows
-         * @param hashes the result of {@link io.revtree.internal.tree.diff.ChangedPathHashes#affecting}
-         */
-        public IndexSearch search(CommitObject from, int[] hashes) {
-            if (index == null) {
-                index = readOrEmpty();
-            }
-            SpanName first = new SpanName(sizes.smallest(), from.sequence(), from.id());
-            return new IndexSearch(
-                    index,
-                    repository.context().reader(),
-                    sizes,
-                    repository.commits().cuts(),
-                    first,
-                    hashes);
-        }
+    public IndexReader reader() {
+        return new IndexReader(repository, sizes, this::readOrEmpty);
     }
 
     private IndexTree readOrEmpty() {
@@ -161,7 +123,7 @@ public final class HistoryIndex implements CommitFollower {
         tryTo(read -> {
             IndexTree index = read;
             for (CommitObject head : repository.branches().values()) {
-                index = update(index, Long.MAX_VALUE).run(head);
+                index = update(index, IndexUpdate.COMPLETE).run(head);
             }
             List<String> dead = dead(index.keys().iterator());
             if (!dead.isEmpty()) {
@@ -200,7 +162,7 @@ public final class HistoryIndex implements CommitFollower {
                 workOrDelete(work);
             }
         } catch (RuntimeException | OutOfMemoryError e) { // the caller's commit has landed, and must not seem to fail
-            LOG.warn("The index of history stays behind, which only slows down log and blame: {}", e.toString());
+            LOG.warn("The index of history stays behind, which only slows down searches in history: {}", e.toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.internal.history.index;
 
+import java.util.function.Function;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.tree.object.ObjectReader;
@@ -10,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Search of the index for the commits that may have changed a path, from one commit down along first parents. It reads the spans of one
- * size with one batch, and looks only into those parts that have a hash of the path. It ends at the first commit of the tree, at a cut,
+ * Search of the index for the commits of a kind, such as those that may have changed a path, from one commit down along first parents. It reads the spans of one
+ * size with one batch, and looks only into those parts that match. It ends at the first commit of the tree, at a cut,
  * or where a span is missing or damaged. Not thread-safe.
  */
 public final class IndexSearch {
@@ -23,7 +24,7 @@ public final class IndexSearch {
     sealed interface Item permits SpanName, Candidate, End {}
 
     /**
-     * A commit that may have changed the path.
+     * A commit that may be of that kind.
      *
      * @param commit its id
      * @param parent the id of its first parent
@@ -38,18 +39,18 @@ public final class IndexSearch {
     private final SpanSizes sizes;
     private final HistoryCuts cuts;
     private final SpanName first;
-    private final int[] hashes;
+    private final Function<Span, BitSet> matchingParts;
 
     /** Newest first. The last item is an {@link End}, and no other. */
     private List<Item> items;
 
-    IndexSearch(IndexTree index, ObjectReader reader, SpanSizes sizes, HistoryCuts cuts, SpanName first, int[] hashes) {
+    IndexSearch(IndexTree index, ObjectReader reader, SpanSizes sizes, HistoryCuts cuts, SpanName first, Function<Span, BitSet> matchingParts) {
         this.index = index;
         this.reader = reader;
         this.sizes = sizes;
         this.cuts = cuts;
         this.first = first;
-        this.hashes = hashes;
+        this.matchingParts = matchingParts;
         this.items = List.of(first, new End(first.commit()));
     }
 
@@ -63,7 +64,16 @@ public final class IndexSearch {
         return candidates;
     }
 
-    /** Returns the newest commit that the search has not covered, after {@link #next} has returned no candidates. */
+    /** Returns the first candidate or, if there is none, the {@link #end}. */
+BlobId firstOrEnd() {
+for (int round = 0; items.get(0) instanceof SpanName newest; round++) {
+// The first span brings those of all older history, any of which may have the candidate. Below them, one path leads to it.
+open(round == 1 ? front(SpanName.class) : List.of(newest));
+}
+return items.get(0) instanceof Candidate candidate ? candidate.commit() : end();
+}
+
+/** Returns the newest commit that the search has not covered, after {@link #next} has returned no candidates. */
     public BlobId end() {
         return ((End) items.get(0)).commit();
     }
@@ -103,7 +113,7 @@ public final class IndexSearch {
         }
     }
 
-    /** Returns the parts of a span that have a hash of the path or may have a cut. The first span also brings all older history. */
+    /** Returns the parts of a span that match or may have a cut. The first span also brings all older history. */
     private List<Item> parts(SpanName name) {
         List<Item> parts = new ArrayList<>();
         Span span = index.get(name);
@@ -111,7 +121,7 @@ public final class IndexSearch {
             return ending(parts, name.commit());
         }
         long size = sizes.partOf(name.size());
-        BitSet matching = span.partsWith(hashes);
+        BitSet matching = matchingParts.apply(span);
         for (int part = 0; part < name.size() / size; part++) {
             long sequence = name.sequence() - part * size;
             boolean mayBeCut = cuts.anyBetween(sequence - size, sequence + 1);

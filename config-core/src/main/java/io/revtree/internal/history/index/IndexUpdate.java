@@ -25,13 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class IndexUpdate {
 
-    /** New spans are committed when they take this much memory. */
+    /** The budget of an update that completes the index. Only such an update replaces spans that lack times. */
+static final long COMPLETE = Long.MAX_VALUE;
+
+/** New spans are committed when they take this much memory. */
     private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
 
     private final Repository repository;
     private final SideBranch<Tree> branch;
     private final SpanSizes sizes;
     private final RecentChanges recent;
+private final boolean renews;
     private final Map<SpanName, Span> unwritten = new HashMap<>();
 
     /** The ids of first-parent ancestors by their sequence, as far as they were met. */
@@ -55,6 +59,7 @@ final class IndexUpdate {
         this.sizes = sizes;
         this.recent = recent;
         this.budget = budget;
+this.renews = budget == COMPLETE;
     }
 
     /**
@@ -95,7 +100,7 @@ final class IndexUpdate {
     }
 
     private List<SpanName> absent(List<SpanName> names) {
-        List<@Nullable Boolean> present = together(names, index::contains);
+        List<@Nullable Boolean> present = together(names, name -> renews ? stored(name) != null : index.contains(name));
         List<SpanName> absent = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             if (!Boolean.TRUE.equals(present.get(i))) {
@@ -127,19 +132,31 @@ final class IndexUpdate {
 
     private @Nullable Span find(SpanName name) {
         Span made = unwritten.get(name);
-        return made != null ? made : index.get(name);
-    }
+        return made != null ? made : stored(name); }
+
+private @Nullable Span stored(SpanName name) {
+Span span = index.get(name);
+return span != null && renews && !span.hasTimes() ? null : span;
+}
+
+/** Returns whether an older span's commit was collected. The cache may still have it, and would let its history be indexed in vain. */
+private boolean isCollected(SpanName name) {
+return name.sequence() < sizes.floor(line.lastKey()) && repository.store().readBlobs(List.of(name.commit())).isEmpty();
+}
 
     private @Nullable Span ofCommits(SpanName name) {
-        CommitChanges changes;
-        try {
+        if (isCollected(name)) {
+return null;
+}
+CommitChanges changes;
+try {
             changes = CommitChanges.of(name, repository, recent);
         } catch (CorruptObjectException | PrunedRevisionException gone) {
             return null;
         }
         budget--;
         long bottom = name.sequence() - name.size();
-        if (changes.places().size() == name.size()) {
+        if (changes.each().size() == name.size()) {
             BlobId below = changes.commits().get(sizes.smallest());
             line.put(bottom, below);
             // The span before names nearly all ancestors that this one names, which saves the search for them.
@@ -148,7 +165,7 @@ final class IndexUpdate {
                 var unused = earlier(bottom, before);
             }
         }
-        return Span.of(name, changes.commits(), changes.places(), ancestors(sizes.below(name.sequence())));
+        return Span.of(name, changes.commits(), changes.places(), changes.times(repository.commits()), ancestors(sizes.below(name.sequence())));
     }
 
     private @Nullable Span ofSpans(SpanName name) {
@@ -167,7 +184,8 @@ final class IndexUpdate {
         for (int part = 0; part + 1 < commits.size(); part++) {
             parts.add(new SpanName(size, sequences.get(part), commits.get(part)));
         }
-        List<@Nullable Optional<Span>> stored = together(parts, part -> Optional.ofNullable(index.get(part)));
+        List<@Nullable Optional<Span>> stored = together(parts, part -> Optional.ofNullable(stored(part)));
+List<Long> times = new ArrayList<>();
         List<int[]> hashes = new ArrayList<>();
         for (int part = 0; part < parts.size(); part++) {
             Optional<Span> read = stored.get(part);
@@ -179,8 +197,11 @@ final class IndexUpdate {
                 break; // history was pruned within this part
             }
             hashes.add(span.hashes());
+if (span.hasTimes()) {
+times.add(span.oldestTime());
+}
         }
-        return Span.of(name, commits.subList(0, hashes.size() + 1), hashes, List.of());
+        return Span.of(name, commits.subList(0, hashes.size() + 1), hashes, times.size() == hashes.size() ? times : List.of(), List.of());
     }
 
     /** Returns the ancestors at descending sequences, up to the first one that is gone. */

@@ -1,5 +1,7 @@
 package io.revtree.internal.history.index;
 
+import io.revtree.internal.commit.graph.CommitObject;
+import java.util.stream.IntStream;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
@@ -25,7 +27,15 @@ final class RecentChanges {
      * @param places its {@link ChangedPathHashes}
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Change(BlobId parent, int[] places) {}
+    record Change(BlobId parent, int[] places, long time, boolean isMerge) {
+        static Change of(CommitObject commit, int[] places) {
+            return new Change(
+                    commit.parents().get(0),
+                    commit.rollsBack() == 0 ? places : IntStream.concat(IntStream.of(places), IntStream.of(ChangedPathHashes.ROLLBACK)).toArray(),
+                    commit.time(),
+                    commit.parents().size() > 1);
+        }
+    }
 
     private final ObjectReader reader;
     private final Map<BlobId, Change> changes = new LinkedHashMap<>();
@@ -40,7 +50,7 @@ final class RecentChanges {
                 ? null
                 : placesInMemory(draft.base().tree(), draft.next().tree());
         if (places != null) {
-            put(draft.next().commit().id(), new Change(draft.base().commit().id(), places));
+            put(draft.next().commit().id(), Change.of(draft.next().commit(), places));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.internal.history.index;
 
+import java.util.Collections;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.revtree.CorruptObjectException;
@@ -36,14 +37,15 @@ final class Span {
      *
      * @param commits the newest commit of each part, newest first, and the commit below the last part
      * @param hashes for each part, the {@link ChangedPathHashes} of its commits
+     * @param times for each part, the oldest time among its commits and those that they have merged; none if they are not known
      * @param earlier see {@link #earlier}
      */
-    static Span of(SpanName name, List<BlobId> commits, List<int[]> hashes, List<BlobId> earlier) {
+    static Span of(SpanName name, List<BlobId> commits, List<int[]> hashes, List<Long> times, List<BlobId> earlier) {
         return new Span(IndexProtos.Span.newBuilder()
                 .setName(name.key())
                 .setCommits(join(commits))
                 .setPlaces(table(hashes))
-                .setEarlier(join(earlier))
+                .addAllTimes(times).setEarlier(join(earlier))
                 .build());
     }
 
@@ -97,7 +99,26 @@ final class Span {
         return parts;
     }
 
-    /** Returns the hashes of all parts, each once. */
+    /** Returns whether the span records times and rollbacks, which those of release 0.3 do not. */
+boolean hasTimes() {
+return message.getTimesCount() == parts();
+}
+
+/** Returns the oldest time of all parts, of a span that {@link #hasTimes}. */
+long oldestTime() {
+return Collections.min(message.getTimesList());
+}
+
+/** Returns the parts that may have, or may have merged, a commit that is not later than a time. */
+BitSet partsReaching(long time) {
+BitSet parts = new BitSet();
+for (int part = 0; part < parts(); part++) {
+parts.set(part, !hasTimes() || message.getTimes(part) <= time);
+}
+return parts;
+}
+
+/** Returns the hashes of all parts, each once. */
     int[] hashes() {
         int[] hashes = new int[entries()];
         int count = 0;

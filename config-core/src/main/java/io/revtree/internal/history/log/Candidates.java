@@ -1,5 +1,6 @@
 package io.revtree.internal.history.log;
 
+import io.revtree.internal.history.index.IndexReader;
 import io.revtree.ConfigException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
@@ -28,7 +29,7 @@ final class Candidates {
     record Candidate(CommitObject commit, @Nullable CommitObject parent) {}
 
     private final Repository repository;
-    private final HistoryIndex.Reader index;
+    private final IndexReader index;
     private final int[] hashes;
 
     /** The newest commit that is not known to be done; null at the end of history. */
@@ -45,7 +46,7 @@ final class Candidates {
     private boolean isIndexOutdated;
 
     /** @param hashes the result of {@link io.revtree.internal.tree.diff.ChangedPathHashes#affecting} */
-    Candidates(Repository repository, HistoryIndex.Reader index, CommitObject newest, int[] hashes) {
+    Candidates(Repository repository, IndexReader index, CommitObject newest, int[] hashes) {
         this.repository = repository;
         this.index = index;
         this.at = newest;

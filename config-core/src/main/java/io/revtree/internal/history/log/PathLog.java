@@ -1,5 +1,6 @@
 package io.revtree.internal.history.log;
 
+import io.revtree.internal.history.index.IndexReader;
 import io.revtree.ConfigPath;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
@@ -28,7 +29,7 @@ public final class PathLog {
     private static final int PLACES_MAX = 32;
 
     private final Repository repository;
-    private final HistoryIndex.Reader index;
+    private final IndexReader index;
     private final ConfigPath path;
     private final NodeSet visible;
 

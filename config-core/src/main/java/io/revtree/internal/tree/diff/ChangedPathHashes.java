@@ -42,7 +42,10 @@ public final class ChangedPathHashes {
     /** The summary that affects every path. */
     public static final int EVERYTHING = add(ROOT, WHOLE);
 
-    private int[] hashes = new int[4];
+    /** The hash that marks a rollback commit in the index of history. It affects no path. */
+public static final int ROLLBACK = add(ROOT, WHOLE + 1);
+
+private int[] hashes = new int[4];
     private int count;
 
     private ChangedPathHashes() {}

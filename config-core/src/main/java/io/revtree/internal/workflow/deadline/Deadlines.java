@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.deadline;
 
+import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.Registration;
@@ -39,12 +40,12 @@ public final class Deadlines implements Workflow {
     private final Keeper keeper;
 
     /** Lets the commits of some branches have deadlines, and reports their rollbacks to the other workflows. */
-    public Deadlines(Repository repository, Branches branches, Ledgers ledgers, List<Workflow> others) {
+    public Deadlines(Repository repository, HistoryIndex history, Branches branches, Ledgers ledgers, List<Workflow> others) {
         this.repository = repository;
         this.records = new DeadlineRecords(repository);
         this.countdowns = new Countdowns(repository);
         Endings endings = new Endings(repository.settings().observer());
-        this.settler = new Settler(repository, records, countdowns, branches, ledgers, others, endings);
+        this.settler = new Settler(repository, history, records, countdowns, branches, ledgers, others, endings);
         this.keeper = new Keeper(repository, records, countdowns, settler, endings);
         ledgers.traceThrough(records::merges);
         branches.guardDeadlines(new Recorder(repository, records, countdowns, keeper, ledgers));

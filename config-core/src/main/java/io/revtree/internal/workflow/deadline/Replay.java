@@ -1,5 +1,8 @@
 package io.revtree.internal.workflow.deadline;
 
+import io.revtree.internal.tree.diff.ChangedPathHashes;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
@@ -17,7 +20,7 @@ import java.util.function.Function;
 
 /**
  * The tree that a branch would have if some of its commits had not been made, as its difference from a real tree of the branch. Commits
- * that do not touch the difference need not be shown to it. Immutable.
+ * that do not touch the difference need not be shown to it. Not thread-safe.
  */
 final class Replay {
 
@@ -36,7 +39,9 @@ final class Replay {
     /** The nodes that have such a container among the places. A conflict in it is one of that node. */
     private final Set<ConfigPath> withLists = new HashSet<>();
 
-    Replay(SecretMerge merger, Tree real, Tree imagined) {
+    private int @Nullable [] hashes;
+
+Replay(SecretMerge merger, Tree real, Tree imagined) {
         this(merger, real, imagined, List.of());
     }
 
@@ -72,7 +77,15 @@ final class Replay {
         return isMetBy(change.path(), change.kind() != ChangeKind.UPDATE);
     }
 
-    /** Returns whether a conflict can be one with the difference. */
+    /** Returns the {@link ChangedPathHashes} of which a commit has one if it meets the difference. */
+IntStream hashes() {
+if (hashes == null) {
+hashes = places.stream().flatMapToInt(place -> IntStream.of(ChangedPathHashes.affecting(real, place, !place.isRoot()))).distinct().toArray();
+}
+return IntStream.of(hashes);
+}
+
+/** Returns whether a conflict can be one with the difference. */
     boolean isMetBy(Conflict conflict) {
         ConfigPath path = ConfigPath.parse(conflict.path());
         return withLists.contains(path) || isMetBy(path, conflict.field().isEmpty());

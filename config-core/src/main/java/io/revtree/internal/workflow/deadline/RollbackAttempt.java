@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.deadline;
 
+import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.Violation;
@@ -28,6 +29,7 @@ final class RollbackAttempt implements CommitAttempt {
     private static final int BEHIND_MAX = 100;
 
     private final Repository repository;
+private final HistoryIndex history;
     private final DeadlineRecords records;
     private final Branch branch;
     private final Entry entry;
@@ -37,9 +39,10 @@ final class RollbackAttempt implements CommitAttempt {
     private volatile boolean isMerged;
     private volatile long absentAt;
 
-    RollbackAttempt(Repository repository, DeadlineRecords records, Branch branch, Entry entry, CommitObject target) {
+    RollbackAttempt(Repository repository, HistoryIndex history, DeadlineRecords records, Branch branch, Entry entry, CommitObject target) {
         this.repository = repository;
-        this.records = records;
+        this.history = history;
+this.records = records;
         this.branch = branch;
         this.entry = entry;
         this.target = target;
@@ -113,7 +116,7 @@ final class RollbackAttempt implements CommitAttempt {
         RollbackTree tree = replayed;
         replayed = null; // one that throws is half advanced
         if (tree == null || !tree.advanceTo(head)) {
-            tree = new RollbackTree(repository, branch, target, head.commit().schema());
+            tree = new RollbackTree(repository, history, branch, target, head.commit().schema());
             boolean unused = tree.advanceTo(head);
         }
         replayed = tree;

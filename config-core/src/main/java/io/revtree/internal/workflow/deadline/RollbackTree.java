@@ -1,5 +1,9 @@
 package io.revtree.internal.workflow.deadline;
 
+import java.util.function.LongPredicate;
+import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.history.index.IndexReader;
+import java.util.stream.LongStream;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.MergePolicy;
@@ -44,12 +48,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>Do that twice, with the commit and without it. The difference of the two results is applied to the head.
  * </ol>
  *
- * <p>Each commit since then is read, in batches. Only one that meets the difference costs a merge.
+ * <p>History is taken in batches, the smallest spans of its index. Commits are read only where the index cannot rule them out, and only
+ * one that meets the difference costs a merge.
  */
 final class RollbackTree {
-    private static final int BATCH_COMMITS = 512;
-
     private final Repository repository;
+private final HistoryIndex history;
     private final Branch branch;
     private final CommitObject target;
     private final BlobId schema;
@@ -59,7 +63,10 @@ final class RollbackTree {
     /** The sequences of the commits that were rolled back. */
     private final Set<Long> rolledBack = new HashSet<>();
 
-    private final Set<Long> skipped = new HashSet<>();
+    /** The sequences of the commits that did so. */
+private final Set<Long> rollbacks = new HashSet<>();
+
+private final Set<Long> skipped = new HashSet<>();
     private final Listing stays = new Listing();
     private Map<BlobId, BranchHead> drafts = Map.of();
     private Commits commits;
@@ -75,9 +82,10 @@ final class RollbackTree {
     private @Nullable Replay own;
 
     /** Prepares for heads with a schema. Its types are used even if the program lacks some, so that all fields merge one by one. */
-    RollbackTree(Repository repository, Branch branch, CommitObject target, BlobId schema) {
+    RollbackTree(Repository repository, HistoryIndex history, Branch branch, CommitObject target, BlobId schema) {
         this.repository = repository;
-        this.branch = branch;
+        this.history = history;
+this.branch = branch;
         this.target = target;
         this.schema = schema;
         this.types = repository.storedContext(schema);
@@ -111,25 +119,30 @@ final class RollbackTree {
         List<CommitObject> batches = new ArrayList<>();
         long start = from == null ? target.sequence() - 1 : from.sequence();
         CommitObject first = head.commit();
-        Iterator<CommitObject> back = commits.firstParents(head.commit()).iterator();
-        for (long count = 0; first.sequence() > start && back.hasNext(); count++) {
-            first = back.next();
-            if (count % BATCH_COMMITS == 0) {
-                batches.add(first);
-            }
-            if (first.rollsBack() == target.sequence()) {
-                done = first;
-                reached = first;
-                return true;
-            } else if (first.rollsBack() > 0 && first.sequence() > start) {
-                if (from != null) {
-                    return false;
-                }
-                rolledBack.add(first.rollsBack());
-                start = Math.min(start, first.rollsBack() - 1);
-            }
+        IndexReader index = history.reader();
+        while (first.sequence() > start) {
+            long floor = index.floorBelow(first);
+            BlobId below = floor >= start ? index.floorWithoutRollbacks(first) : null;
+            CommitObject far = below == null ? null : commits.find(below);
+            List<CommitObject> line = far != null ? List.of(far, first) : line(first, Math.max(floor, start));
+            for (CommitObject commit : line) {
+                if (commit.rollsBack() == target.sequence()) {
+                    done = commit;
+                    reached = commit;
+                    return true;
+                } else if (commit.rollsBack() > 0 && commit.sequence() > start) {
+                    if (from != null) {
+                        return false;
+                    }
+                    rollbacks.add(commit.sequence());
+                    rolledBack.add(commit.rollsBack());
+                    start = Math.min(start, commit.rollsBack() - 1); } }
+if (line.size() == 1) {
+break; // all older commits were pruned
+}
+batches.add(first);
+first = line.get(0);
         }
-
         // 2. Go forward.
         if (from == null) {
             Tree tree = tree(first);
@@ -138,7 +151,7 @@ final class RollbackTree {
         }
         reached = first;
         Collections.reverse(batches);
-        batches.forEach(this::replayUntil);
+        batches.forEach(newest -> replayUntil(newest, index));
         if (own == null) {
             throw new PrunedRevisionException("commit " + target.id() + " is not on branch '" + branch.name()
                     + "', or its parent was pruned; restore the wanted values, and confirm it");
@@ -191,24 +204,43 @@ final class RollbackTree {
         repository.store().limits().cut(batch.blobs()).forEach(repository.store()::writeBlobs);
     }
 
-    private void replayUntil(CommitObject newest) {
-        CommitObject oldest = Objects.requireNonNull(reached);
+    /** Returns a commit and its first parents down to a sequence, or to the nearest kept one below it; the oldest first. */
+    private List<CommitObject> line(CommitObject newest, long lowest) {
         List<CommitObject> line = new ArrayList<>();
-        Iterator<CommitObject> back =
-                commits.firstParents(newest, oldest.sequence(), newest.sequence() - oldest.sequence() + 1);
-        while (back.hasNext() && (line.isEmpty() || line.get(line.size() - 1).sequence() > oldest.sequence())) {
+        Iterator<CommitObject> back = commits.firstParents(newest, lowest, newest.sequence() - lowest + 1);
+        do {
             line.add(back.next());
-        }
+        } while (line.get(line.size() - 1).sequence() > lowest && back.hasNext());
         Collections.reverse(line);
+        return line;
+    }
 
+    private void replayUntil(CommitObject newest, IndexReader index) {
+        long lowest = Objects.requireNonNull(reached).sequence();
+        reached = newest;
+        LongPredicate mayMeet = index.mayChange(newest, this::hashes);
+        if (LongStream.rangeClosed(lowest + 1, newest.sequence()).noneMatch(mayMeet.or(this::mayBeOmitted))) {
+            return;
+        }
+        List<CommitObject> line = line(newest, lowest);
         // The changes of a batch are read together. Their verdicts hold until a commit alters the difference.
         List<Integer> steps = IntStream.range(1, line.size()).boxed().toList();
         Replay judgedBy = without;
-        var verdicts = repository.reader().together(steps, i -> meets(line.get(i - 1), line.get(i)));
+        var verdicts = repository.reader().together(steps, i -> mayMeet.test(line.get(i).sequence()) && meets(line.get(i - 1), line.get(i)));
+        LongPredicate mayMeetNow = mayMeet;
         for (int i : steps) {
-            replay(line.get(i - 1), line.get(i), without != judgedBy || !Boolean.FALSE.equals(verdicts.get(i - 1)));
+            Replay before = without;
+            replay(line.get(i - 1), line.get(i), without == judgedBy ? !Boolean.FALSE.equals(verdicts.get(i - 1)) : mayMeetNow.test(line.get(i).sequence()));
+            mayMeetNow = without == before ? mayMeetNow : index.mayChange(newest, this::hashes);
         }
-        reached = newest;
+    }
+
+    private boolean mayBeOmitted(long sequence) {
+        return sequence == target.sequence() || rolledBack.contains(sequence) || rollbacks.contains(sequence);
+    }
+
+    private int[] hashes() {
+        return IntStream.concat(Objects.requireNonNull(without).hashes(), with == null ? IntStream.empty() : with.hashes()).toArray();
     }
 
     private void replay(CommitObject parent, CommitObject commit, boolean mayMeet) {

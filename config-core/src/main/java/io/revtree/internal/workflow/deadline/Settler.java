@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.deadline;
 
+import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.ConfigException;
 import io.revtree.FaultKind;
 import io.revtree.TransactionId;
@@ -42,6 +43,7 @@ final class Settler {
     private static final int TEXT_CHARS_MAX = 500;
 
     private final Repository repository;
+private final HistoryIndex history;
     private final DeadlineRecords records;
     private final Countdowns countdowns;
     private final Branches branches;
@@ -49,8 +51,7 @@ final class Settler {
     private final List<Workflow> others;
     private final Endings endings;
 
-    Settler(
-            Repository repository,
+    Settler(Repository repository, HistoryIndex history,
             DeadlineRecords records,
             Countdowns countdowns,
             Branches branches,
@@ -58,7 +59,8 @@ final class Settler {
             List<Workflow> others,
             Endings endings) {
         this.repository = repository;
-        this.records = records;
+        this.history = history;
+this.records = records;
         this.countdowns = countdowns;
         this.branches = branches;
         this.ledgers = ledgers;
@@ -154,7 +156,7 @@ final class Settler {
                 return entry;
             }
             CommitObject target = commit(entry);
-            attempt = new RollbackAttempt(repository, records, branches.open(entry.getBranch()), entry, target);
+            attempt = new RollbackAttempt(repository, history, records, branches.open(entry.getBranch()), entry, target);
             // A rollback is never refused for the memory of the request that asks for it.
             CommitObject result = WorkMemory.call(null, attempt::run);
             if (result == null) {
