@@ -173,6 +173,8 @@ final class Cassandra {
                 saved_caches_directory: "%5$s/saved_caches"
                 cdc_raw_directory: "%5$s/cdc"
                 commitlog_sync: batch
+                # It caps the next four, by default at 12 s.
+                native_transport_timeout: %6$ds
                 request_timeout: %6$ds
                 read_request_timeout: %6$ds
                 range_request_timeout: %6$ds
@@ -184,7 +186,7 @@ final class Cassandra {
                 batch_size_fail_threshold: 640KiB
                 unlogged_batch_across_partitions_warn_threshold: 1000
                 concurrent_reads: 8
-                concurrent_writes: 8
+                concurrent_writes: 64
                 concurrent_counter_writes: 8
                 concurrent_compactors: 1
                 memtable_heap_space: 96MiB
