@@ -49,7 +49,7 @@ public class CommandStarts extends SideBySide {
     }
 
     /** Returns the checkout whose command line is measured. */
-    static Path own() {
+    public static Path own() {
         return Path.of(
                 Objects.requireNonNull(System.getenv("REVTREE_CHECKOUT"), "benchmarks/run sets REVTREE_CHECKOUT"));
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the folder for temporary files; options may follow it. Any other URL, such as {@code memory:}, is opened as it is, and its store should be
  * empty.
  */
-final class FreshStore implements AutoCloseable {
+public final class FreshStore implements AutoCloseable {
 
     static final String MEMORY = "memory:";
     static final String ROCKSDB = "rocksdb:";
@@ -46,7 +46,7 @@ final class FreshStore implements AutoCloseable {
     }
 
     /** Creates a new folder for the files of a benchmark. */
-    static Path newFolder() {
+    public static Path newFolder() {
         String parent = System.getenv("REVTREE_BENCHMARKS");
         try {
             return Files.createTempDirectory(
@@ -57,7 +57,7 @@ final class FreshStore implements AutoCloseable {
         }
     }
 
-    static void delete(Path folder) {
+    public static void delete(Path folder) {
         try (Stream<Path> found = Files.walk(folder)) {
             List<Path> files = found.sorted(Comparator.reverseOrder()).toList();
             for (Path file : files) {

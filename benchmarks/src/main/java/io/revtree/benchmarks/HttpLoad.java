@@ -1,5 +1,6 @@
 package io.revtree.benchmarks;
 
+import java.util.Locale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -18,14 +19,16 @@ import java.util.function.LongFunction;
  * Load generator for HTTP/1.1 that works as wrk does: one thread keeps one request open on each connection. Java's own client
  * takes more processor time for a request than the servers that are measured. Not thread-safe.
  */
-final class HttpLoad {
+public final class HttpLoad {
 
     private static final int ANSWER_BYTES_MAX = 1 << 16;
     private static final long WAIT_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
     private static final String LENGTH = "\r\nContent-Length: ";
+    private static final String LOWER_CASE_LENGTH = LENGTH.toLowerCase(Locale.ROOT);
 
     private final InetSocketAddress server;
     private final LongFunction<String> requests;
+    private final LongFunction<String> expected;
     private long sent;
     private long answered;
     private long nanos;
@@ -33,12 +36,18 @@ final class HttpLoad {
 
     /** @param requests returns the request with a number, as {@link #request} makes it */
     HttpLoad(InetSocketAddress server, LongFunction<String> requests) {
+        this(server, requests, number -> "");
+    }
+
+    /** Creates a load that fails unless the body of each answer contains the text that is expected for the number of its request. */
+    public HttpLoad(InetSocketAddress server, LongFunction<String> requests, LongFunction<String> expected) {
         this.server = server;
+        this.expected = expected;
         this.requests = requests;
     }
 
     /** Returns the text of a request, which must be ASCII. */
-    static String request(String method, String path, String type, String body) {
+    public static String request(String method, String path, String type, String body) {
         return method + " " + path + " HTTP/1.1\r\nHost: localhost"
                 + (body.isEmpty() ? "" : "\r\nContent-Type: " + type + LENGTH + body.length()) + "\r\n\r\n" + body;
     }
@@ -48,7 +57,7 @@ final class HttpLoad {
      *
      * @throws IllegalStateException if an answer has another status than 200
      */
-    void run(int clients, long millis) {
+    public void run(int clients, long millis) {
         List<SocketChannel> channels = new ArrayList<>();
         try (Selector selector = Selector.open()) {
             try {
@@ -96,13 +105,17 @@ final class HttpLoad {
     }
 
     /** Forgets the runs so far. */
-    void reset() {
+    public void reset() {
         answered = 0;
         nanos = 0;
         longestNanos = 0;
     }
 
-    double perSecond() {
+    public long answered() {
+        return answered;
+    }
+
+    public double perSecond() {
         return answered * 1e9 / nanos;
     }
 
@@ -116,6 +129,7 @@ final class HttpLoad {
 
         private final SocketChannel channel;
         private final ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES_MAX);
+        private long number;
         private long sentNanos;
 
         Client(SocketChannel channel) {
@@ -123,7 +137,8 @@ final class HttpLoad {
         }
 
         void send() throws IOException {
-            ByteBuffer request = ByteBuffer.wrap(requests.apply(sent++).getBytes(StandardCharsets.ISO_8859_1));
+            number = sent++;
+            ByteBuffer request = ByteBuffer.wrap(requests.apply(number).getBytes(StandardCharsets.ISO_8859_1));
             answer.clear();
             sentNanos = System.nanoTime();
             while (request.hasRemaining()) {
@@ -142,12 +157,18 @@ final class HttpLoad {
                 return false;
             }
             int length = text.indexOf(LENGTH);
+            if (length < 0) {
+                length = text.indexOf(LOWER_CASE_LENGTH);
+            }
             if (!text.startsWith("HTTP/1.1 200") || length < 0) {
                 throw new IllegalStateException(server + " did not answer with 200 and a length: " + text);
             }
             int digits = length + LENGTH.length();
             if (text.length() < headEnd + 4 + Integer.parseInt(text, digits, text.indexOf('\r', digits), 10)) {
                 return false;
+            }
+            if (text.indexOf(expected.apply(number), headEnd) < 0) {
+                throw new IllegalStateException(server + " did not answer with " + expected.apply(number) + ": " + text);
             }
             answered++;
             longestNanos = Math.max(longestNanos, System.nanoTime() - sentNanos);

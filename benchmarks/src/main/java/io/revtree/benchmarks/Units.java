@@ -18,17 +18,17 @@ import java.util.SplittableRandom;
  *
  * <p>The same seed gives the same records. Thread-safe.
  */
-final class Units {
+public final class Units {
 
     /** Path of the container that holds the records. */
-    static final String CONTAINER = "/units";
+    public static final String CONTAINER = "/units";
 
     private static final int FILL_COMMIT_UNITS = 20_000;
     private static final HexFormat HEX = HexFormat.of();
 
     private final long[] ids;
 
-    Units(int count, long seed) {
+    public Units(int count, long seed) {
         ids = new SplittableRandom(seed).longs().distinct().limit(count).toArray();
         // Keys sort as unsigned numbers do.
         for (int i = 0; i < count; i++) {
@@ -44,12 +44,12 @@ final class Units {
         return ids.length;
     }
 
-    String path(int index) {
+    public String path(int index) {
         return CONTAINER + "/" + HEX.toHexDigits(ids[index]);
     }
 
     /** Returns a record. Each version has different content. */
-    Unit unit(int index, long version) {
+    public Unit unit(int index, long version) {
         long id = ids[index];
         SplittableRandom random = new SplittableRandom(id + version);
         byte[] fingerprint = new byte[32];
@@ -66,7 +66,7 @@ final class Units {
     }
 
     /** Returns the first version of all records, in random order. */
-    List<Unit> shuffled() {
+    public List<Unit> shuffled() {
         List<Unit> units = new ArrayList<>();
         for (int i = 0; i < ids.length; i++) {
             units.add(unit(i, 0));
@@ -76,7 +76,7 @@ final class Units {
     }
 
     /** Creates a tree with all records, in commits that fit into a small heap. */
-    ConfigRoot fill(KvStore store) {
+    public ConfigRoot fill(KvStore store) {
         ConfigRoot root = ConfigRoot.create(store, Fleet.getDefaultInstance());
         fill(root);
         return root;

@@ -1,0 +1,62 @@
+package io.revtree.benchmarks.comparison;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import io.revtree.Schema;
+import io.revtree.benchmarks.proto.Fleet;
+
+/** Commands as whole processes, on a RocksDB store with all {@link JsonUnits}. A turn is one command. Not thread-safe. */
+final class CommandWorkloads {
+
+    private static final String ARCHIVE = "classes.jsa";
+    private static final String FILE = "fleet.json";
+    private static final String PATH = JsonUnits.path(JsonUnits.COUNT - 1);
+
+    private final RevtreeJar jar;
+    private final Testbed testbed;
+    private long version;
+
+    CommandWorkloads(RevtreeJar jar, Testbed testbed) throws IOException, InterruptedException {
+        this.jar = jar;
+        this.testbed = testbed;
+        createStore(jar, testbed);
+    }
+
+    /** Lets a version create the store, which so has that version's format. */
+    static void createStore(RevtreeJar jar, Testbed testbed) throws IOException, InterruptedException {
+        Files.write(testbed.file("fleet.binpb"), Schema.of(Fleet.getDescriptor()).files().toByteArray());
+        Files.writeString(testbed.file(FILE), JsonUnits.fleet(0));
+        String brief = "-XX:TieredStopAtLevel=1";
+        jar.run(testbed, brief, "init", "--schema", "fleet.binpb", "--root", Fleet.getDescriptor().getFullName());
+        jar.run(testbed, brief, "import", FILE);
+    }
+
+    double get() throws IOException, InterruptedException {
+        return run("get", PATH);
+    }
+
+    double set() throws IOException, InterruptedException {
+        return run("set", PATH, "serial_number=" + JsonUnits.serialNumber(++version));
+    }
+
+    double importFile() throws IOException, InterruptedException {
+        Files.writeString(testbed.file(FILE), JsonUnits.fleet(++version));
+        return run("import", FILE);
+    }
+
+    private double run(String... arguments) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        String output = jar.run(testbed, archiveOption(), arguments);
+        double perSecond = 1e9 / (System.nanoTime() - began);
+        String stored = arguments[0].equals("get") ? output : jar.run(testbed, archiveOption(), "get", PATH);
+        if (!stored.contains(JsonUnits.serialNumber(version))) {
+            throw new IllegalStateException(PATH + " of " + jar.name() + " lacks " + JsonUnits.serialNumber(version) + ": " + stored);
+        }
+        return perSecond;
+    }
+
+    /** The launcher makes its archive of classes with the demonstration, which a kept release cannot run. So the first turn makes one. */
+    private String archiveOption() {
+        return (Files.exists(testbed.file(ARCHIVE)) ? "-XX:SharedArchiveFile=" : "-XX:ArchiveClassesAtExit=") + ARCHIVE;
+    }
+}

@@ -1,0 +1,147 @@
+package io.revtree.benchmarks.comparison;
+
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigEditor;
+import io.revtree.ConfigRoot;
+import java.time.Duration;
+import java.io.IOException;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.util.List;
+import io.revtree.Retention;
+import java.util.SplittableRandom;
+import io.revtree.benchmarks.Units;
+import static io.revtree.benchmarks.comparison.Workload.expect;
+
+import io.revtree.benchmarks.proto.Fleet;
+import io.revtree.benchmarks.proto.Unit;
+
+/**
+ * The program that measures one operation of the library, on a tree of 100,000 children. For each empty line of its input, it takes a turn
+ * and prints the rate. It also runs on release 0.2, and must use no later API.
+ */
+final class LibraryWorkloads {
+
+    private static final String MEMORY = "memory:";
+    private static final String ROCKSDB = "rocksdb:store";
+    private static final int CHILDREN = 100_000;
+    private static final int COMMITS_BETWEEN_PRUNES = 50_000;
+    private static final int HISTORY_COMMITS = 5_000;
+    private static final int CHANGES = 10;
+    private static final long TURN_NANOS = 300_000_000;
+
+    private final Units units = new Units(CHILDREN, 1);
+    private final SplittableRandom random = new SplittableRandom(1);
+    private long version;
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Workload workload = new LibraryWorkloads().prepare(arguments[0]);
+        while (System.in.read() >= 0) {
+            System.out.println(workload.turn());
+        }
+    }
+
+    private Workload prepare(String operation) {
+        return switch (operation) {
+            case "commit-memory" -> prunedCommits(tree(MEMORY));
+            case "commit-rocksdb" -> syncedCommits(tree(ROCKSDB));
+            case "bulk-add" -> bulkAdds();
+            case "read" -> reads(tree(MEMORY));
+            case "diff" -> diffs(tree(MEMORY));
+            case "merge" -> merges(tree(MEMORY));
+            case "log" -> logs(tree(ROCKSDB + "?sync=false"));
+            default -> throw new IllegalArgumentException(operation + " is not an operation of the library");
+        };
+    }
+
+    private ConfigRoot tree(String url) {
+        return units.fill(KvStores.open(url));
+    }
+
+    private Workload prunedCommits(ConfigRoot root) {
+        return () -> {
+            long began = System.nanoTime();
+            commit(root, COMMITS_BETWEEN_PRUNES);
+            double rate = perSecond(COMMITS_BETWEEN_PRUNES, began);
+            root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
+            root.collectGarbage();
+            expect("commits after the prune", 1, root.log().count());
+            return rate;
+        };
+    }
+
+    private Workload syncedCommits(ConfigRoot root) {
+        return repeated(10, () -> commit(root, 10));
+    }
+
+    private Workload bulkAdds() {
+        List<Unit> all = units.shuffled();
+        return repeated(CHILDREN, () -> {
+            try (KvStore store = KvStores.open(MEMORY);
+                    ConfigRoot root = ConfigRoot.create(store, Fleet.getDefaultInstance())) {
+                root.transactVoid(transaction -> all.forEach(unit -> transaction.add(Units.CONTAINER, unit)));
+                expect("children", CHILDREN, root.count(Units.CONTAINER));
+            }
+        });
+    }
+
+    private Workload reads(ConfigRoot root) {
+        List<String> paths = random.ints(CHILDREN, 0, CHILDREN).mapToObj(units::path).toList();
+        return repeated(paths.size(), () -> paths.forEach(path -> expect(path, 1, root.get(path, Unit.class).getChanges())));
+    }
+
+    private Workload diffs(ConfigRoot root) {
+        String from = root.head().commit().id().toString();
+        root.transactVoid(transaction -> updateSpread(transaction, 0));
+        String to = root.head().commit().id().toString();
+        return repeated(1, () -> expect("changes", CHANGES, root.diff(from, to).changes().size()));
+    }
+
+    private Workload merges(ConfigRoot root) {
+        ConfigBranch side = root.branch("side", "main");
+        side.transactVoid(transaction -> updateSpread(transaction, 0));
+        root.transactVoid(transaction -> updateSpread(transaction, CHILDREN / CHANGES / 2));
+        return repeated(1, () -> expect("merged changes", CHANGES, root.previewMerge("side").changes().size()));
+    }
+
+    private Workload logs(ConfigRoot root) {
+        for (int i = 0; i < HISTORY_COMMITS; i++) {
+            update(root, i % (HISTORY_COMMITS / CHANGES) == 0 ? 0 : random.nextInt(1, CHILDREN));
+        }
+        return repeated(1, () -> expect("commits of the child", 1 + CHANGES, root.log(units.path(0)).count()));
+    }
+
+    private void commit(ConfigRoot root, int commits) {
+        long before = root.head().commit().sequence();
+        for (int i = 0; i < commits; i++) {
+            update(root, random.nextInt(CHILDREN));
+        }
+        expect("new commits", commits, root.head().commit().sequence() - before);
+    }
+
+    private void updateSpread(ConfigEditor editor, int firstChild) {
+        for (int child = firstChild; child < CHILDREN; child += CHILDREN / CHANGES) {
+            update(editor, child);
+        }
+    }
+
+    private void update(ConfigEditor editor, int child) {
+        editor.update(units.path(child), units.unit(child, ++version));
+    }
+
+    private static Workload repeated(int operationsInBlock, Runnable block) {
+        return () -> {
+            long began = System.nanoTime();
+            long operations = 0;
+            do {
+                block.run();
+                operations += operationsInBlock;
+            } while (System.nanoTime() - began < TURN_NANOS);
+            return perSecond(operations, began);
+        };
+    }
+
+    private static double perSecond(long operations, long beganNanos) {
+        return operations * 1e9 / (System.nanoTime() - beganNanos);
+    }
+}

@@ -1,0 +1,96 @@
+package io.revtree.benchmarks.comparison;
+
+import java.util.ArrayList;
+import io.revtree.benchmarks.CommandStarts;
+import java.util.Comparator;
+import java.io.File;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import java.lang.module.ModuleDescriptor;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+
+/** One version of Revtree, as a jar with the library, the command line and all that they need. */
+record RevtreeJar(String name, Path file) {
+
+    private static final Path CHECKOUT = CommandStarts.own();
+    private static final Path RELEASES = CHECKOUT.resolve("integration-tests/releases");
+    private static final Pattern OWN_ENTRY = Pattern.compile("/(io/revtree/|revtree/|META-INF/services/io\\.revtree\\.).*");
+
+    static RevtreeJar ofThisBuild() {
+        return new RevtreeJar("this build", CHECKOUT.resolve("config-cli/target/revtree.jar"));
+    }
+
+    /** Returns the releases whose classes are kept, oldest first. */
+    static List<String> releases() throws IOException {
+        try (Stream<Path> folders = Files.list(RELEASES)) {
+            return folders.filter(folder -> Files.exists(folder.resolve("revtree.jar")))
+                    .map(folder -> folder.getFileName().toString())
+                    .sorted(Comparator.comparing(ModuleDescriptor.Version::parse))
+                    .toList();
+        }
+    }
+
+    /** Writes a jar with the classes of a release, the third-party libraries of this build, and no class of this build. */
+    static RevtreeJar ofRelease(String release, Path file) throws IOException {
+        Files.copy(ofThisBuild().file(), file);
+        try (FileSystem jar = FileSystems.newFileSystem(file);
+                FileSystem released = FileSystems.newFileSystem(RELEASES.resolve(release).resolve("revtree.jar"))) {
+            for (Path entry : entries(jar)) {
+                if (OWN_ENTRY.matcher(entry.toString()).matches()) {
+                    Files.delete(entry);
+                }
+            }
+            for (Path entry : entries(released)) {
+                Path copy = jar.getPath(entry.toString());
+                Files.createDirectories(copy.getParent());
+                Files.copy(entry, copy, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        return new RevtreeJar(release, file);
+    }
+
+    private static List<Path> entries(FileSystem jar) throws IOException {
+        try (Stream<Path> entries = Files.walk(jar.getPath("/"))) {
+            return entries.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    /** Starts a JVM with this version of the library, for one of the {@link LibraryWorkloads}. */
+    Workload library(Testbed testbed, String operation) throws IOException {
+        String classPath = CHECKOUT.resolve("benchmarks/target/classes") + File.pathSeparator + file;
+        Process process = testbed.start(List.of(Testbed.JAVA, "-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "-XX:+AlwaysPreTouch", "-cp", classPath,
+                LibraryWorkloads.class.getName(), operation), Map.of());
+        return () -> {
+            if (process.isAlive()) {
+                process.getOutputStream().write('\n');
+                process.getOutputStream().flush();
+            }
+            return Double.parseDouble(testbed.readLine(process, operation + " of " + name));
+        };
+    }
+
+    /** Starts a command on the testbed's RocksDB store. The launcher of this checkout chooses further options of the JVM. */
+    Process start(Testbed testbed, String javaOptions, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("sh", CHECKOUT.resolve("dist/archives/lib/launch.sh").toString()));
+        command.addAll(List.of(arguments));
+        return testbed.start(command, Map.of("jar", file.toString(), "archive", "", "REVTREE_JAVA_OPTS", javaOptions, "REVTREE_STORE", "rocksdb:store"));
+    }
+
+    /** Runs a command to its end, and returns its output. */
+    String run(Testbed testbed, String javaOptions, String... arguments) throws IOException, InterruptedException {
+        Process process = start(testbed, javaOptions, arguments);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw testbed.failure("revtree " + arguments[0] + " of " + name);
+        }
+        return output;
+    }
+}
