@@ -45,10 +45,9 @@ final class Committers implements AutoCloseable {
      * Makes commits with all threads.
      *
      * @param count the number of commits of all threads together
-     * @return the duration of each commit in nanoseconds, one array for each thread
      */
-    List<long[]> commit(int count) {
-        return inAllThreads(thread -> () -> commit(thread, count / threads));
+    void commit(int count) {
+        inAllThreads(thread -> Executors.callable(() -> commit(thread, count / threads)));
     }
 
     /** Runs a task in each thread and waits for all results. */
@@ -73,20 +72,16 @@ final class Committers implements AutoCloseable {
         Callable<R> of(int thread);
     }
 
-    private long[] commit(int thread, int count) {
+    private void commit(int thread, int count) {
         int perThread = units.count() / threads;
-        long[] nanos = new long[count];
         SplittableRandom random = new SplittableRandom(versions.get() + thread);
         for (int i = 0; i < count; i++) {
             int chosen = thread * perThread + random.nextInt(perThread);
-            long begin = System.nanoTime();
             try (ConfigTransaction transaction = root.begin()) {
                 transaction.update(units.path(chosen), units.unit(chosen, versions.incrementAndGet()));
                 transaction.commit();
             }
-            nanos[i] = System.nanoTime() - begin;
         }
-        return nanos;
     }
 
     @Override

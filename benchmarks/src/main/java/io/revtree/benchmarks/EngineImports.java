@@ -103,7 +103,7 @@ public class EngineImports extends SideBySide {
     }
 
     /** Opens the tree with empty caches and reads it as one message, or as a stream if it is too large for that. */
-    static void readAll(KvStore store, int count) {
+    private static void readAll(KvStore store, int count) {
         try (ConfigRoot root = ConfigRoot.load(store, Fleet.getDefaultInstance())) {
             long found = count <= ONE_MESSAGE_MAX
                     ? root.getDeep("/", Fleet.class).getUnitsCount()

@@ -20,10 +20,10 @@ import org.openjdk.jmh.annotations.TearDown;
 @SuppressWarnings("NullAway.Init") // set-up methods set the fields
 public class EngineUpdates extends SideBySide {
 
-    static final int THREADS = 32;
-    static final int ONE_COMMITS = 50;
-    static final int MANY_COMMITS = THREADS * 25;
-    static final int WARMUP_ROUNDS = 5;
+    private static final int THREADS = 32;
+    private static final int ONE_COMMITS = 50;
+    private static final int MANY_COMMITS = THREADS * 25;
+    private static final int WARMUP_ROUNDS = 5;
 
     /** URL of the server, with {@link EngineStore#TREE} for the name of the tree. */
     @Param("")

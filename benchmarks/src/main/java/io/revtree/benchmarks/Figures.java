@@ -30,7 +30,7 @@ final class Figures {
     /**
      * Returns the median score of a benchmark in its own unit, or NaN if it did not run.
      *
-     * @param benchmark the simple name of the class and the method, as {@code Reads.get}
+     * @param benchmark the simple name of the class and the method, as {@code BulkAdds.add}
      * @param parameters the parameters to select, as {@code name=value}; others can have any value
      */
     double score(String benchmark, String... parameters) {

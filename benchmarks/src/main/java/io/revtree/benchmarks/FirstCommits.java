@@ -5,17 +5,13 @@ import io.revtree.benchmarks.proto.Fleet;
 import io.revtree.benchmarks.proto.Unit;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -23,17 +19,13 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Measures the time from the start of {@code main} to the first commit on RocksDB, in a new process. It compares that with
- * the same program started with an archive of its classes, and with the library of another checkout.
+ * the same program started with an archive of its classes.
  */
 @Fork(value = 3, jvmArgs = "-Xmx64m")
 @SuppressWarnings("NullAway.Init") // set-up methods set the fields
 public class FirstCommits extends SideBySide {
 
     private static final int RUNS = 10;
-
-    /** The folder of the other checkout, in which {@code benchmarks/run} has run; none by default. */
-    @Param("")
-    public String other;
 
     private Path folder;
 
@@ -44,7 +36,6 @@ public class FirstCommits extends SideBySide {
         public double millis;
         public double archiveMillis;
         public double ratio;
-        public double otherMillis;
     }
 
     /** The measured program, which prints its time in nanoseconds. */
@@ -67,15 +58,7 @@ public class FirstCommits extends SideBySide {
     @Setup(Level.Iteration)
     public void prepare() throws IOException, InterruptedException {
         folder = FreshStore.newFolder();
-        runOwn("-XX:ArchiveClassesAtExit=" + archive());
-        if (!other.isEmpty()) {
-            String file = Program.class.getName().replace('.', '/') + ".class";
-            Files.createDirectories(folder.resolve(file).getParent());
-            try (InputStream program = Program.class.getResourceAsStream("/" + file)) {
-                Files.copy(program, folder.resolve(file));
-            }
-            runOther();
-        }
+        run("-XX:ArchiveClassesAtExit=" + archive());
     }
 
     @TearDown(Level.Iteration)
@@ -86,9 +69,8 @@ public class FirstCommits extends SideBySide {
     @Benchmark
     public void besideArchive(Times times) throws IOException, InterruptedException {
         for (int i = 0; i < RUNS; i++) {
-            times.millis += runOwn("-Xshare:auto") / RUNS;
-            times.archiveMillis += runOwn("-XX:SharedArchiveFile=" + archive()) / RUNS;
-            times.otherMillis += other.isEmpty() ? Double.NaN : runOther() / RUNS;
+            times.millis += run("-Xshare:auto") / RUNS;
+            times.archiveMillis += run("-XX:SharedArchiveFile=" + archive()) / RUNS;
         }
         times.ratio = times.archiveMillis / times.millis;
     }
@@ -97,27 +79,16 @@ public class FirstCommits extends SideBySide {
         return folder.resolve("classes.jsa");
     }
 
-    private double runOwn(String option) throws IOException, InterruptedException {
-        return run(option, System.getProperty("java.class.path"), "own");
-    }
-
-    private double runOther() throws IOException, InterruptedException {
-        return run(
-                "-Xshare:auto",
-                Path.of(other, "benchmarks", "target", "benchmarks.jar") + File.pathSeparator + folder,
-                "other");
-    }
-
     /** Runs the program, and returns its time in milliseconds. */
-    private double run(String option, String classPath, String store) throws IOException, InterruptedException {
+    private double run(String option) throws IOException, InterruptedException {
         ProcessBuilder program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         option,
                         "-Xlog:disable",
                         "-cp",
-                        classPath,
+                        System.getProperty("java.class.path"),
                         Program.class.getName(),
-                        FreshStore.ROCKSDB + folder.resolve(store))
+                        FreshStore.ROCKSDB + folder.resolve("store"))
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         Process process = program.start();
         String nanos = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

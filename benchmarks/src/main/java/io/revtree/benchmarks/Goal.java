@@ -4,7 +4,6 @@ import io.revtree.store.StoreUrl;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -53,42 +52,6 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     "times",
                     0.6,
                     figures -> onRocksDb(figures, false, "ratio")),
-            atLeast(
-                    "transaction of one update of 100,000 by one thread, memory",
-                    "commits/s",
-                    40_000,
-                    figures -> concurrent(figures, "memory:", "onePerSecond")),
-            atLeast("eight threads relative to that", "times", 1.2, figures -> concurrent(figures, "memory:", "ratio")),
-            atLeast(
-                    "eight threads on a tree each relative to that",
-                    "times",
-                    Double.NaN,
-                    figures -> concurrent(figures, "memory:", "ratioOfApart")),
-            atLeast(
-                    "one thread while everything is watched, relative to nothing watched",
-                    "times",
-                    0.9,
-                    figures -> figures.counter("WatchedUpdates.watchedBesideAlone", "ratio")),
-            atLeast(
-                    "RocksDB synced: eight threads relative to one",
-                    "times",
-                    2,
-                    figures -> concurrent(figures, "rocksdb:", "ratio")),
-            atLeast(
-                    "RocksDB synced: eight threads relative to eight raw ones",
-                    "times",
-                    0.9,
-                    figures -> concurrent(figures, "rocksdb:", "ratioToRaw")),
-            atLeast(
-                    "store with 5 ms for each call: 32 threads relative to one",
-                    "times",
-                    20,
-                    figures -> figures.counter("SlowStoreUpdates.oneThreadBesideMany", "ratio")),
-            atMost(
-                    "99th percentile of the commits of these 32 threads",
-                    "ms",
-                    60,
-                    figures -> figures.counter("SlowStoreUpdates.oneThreadBesideMany", "many99thMillis")),
             atMost(
                     "written by a commit of one update",
                     "bytes",
@@ -106,52 +69,16 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     figures -> figures.mean("WrittenSizes.freshTree", "objects")),
             atLeast("100,000 added in one commit, memory", "records/s", 300_000, figures -> adds(figures, "memory:")),
             atLeast("100,000 added in one commit, RocksDB", "records/s", 150_000, figures -> adds(figures, "rocksdb:")),
-            atMost("get by string path, warm", "µs", 1, figures -> figures.score("Reads.get") / 1_000),
-            atMost(
-                    "calls of a store until a new process has read one of 100,000",
-                    "calls",
-                    2,
-                    figures -> figures.counter("FirstCalls.readAndCommit", "callsUntilRead")),
-            atMost(
-                    "calls of a store until it has committed too",
-                    "calls",
-                    Double.NaN,
-                    figures -> figures.counter("FirstCalls.readAndCommit", "callsUntilCommitted")),
-            atMost("deep get of 100,000", "ms", 150, figures -> figures.score("Reads.getDeep")),
-            atMost("diff of 10 in 100,000, warm", "ms", 0.3, figures -> figures.score("Diffs.warm") / 1_000),
-            atMost(
-                    "diff of 10 in 100,000, empty cache, RocksDB",
-                    "ms",
-                    1.5,
-                    figures -> figures.score("Diffs.emptyCache") / 1_000),
-            atMost("merge of 10 and 10 in 100,000, warm", "ms", 2, figures -> figures.score("Merges.merge") / 1_000),
-            atMost(
-                    "open 1,000,000 to the first read, RocksDB",
-                    "ms",
-                    100,
-                    figures -> figures.score("Openings.firstRead")),
             atMost(
                     "first commit of a new process, RocksDB",
                     "ms",
                     Double.NaN,
                     figures -> figures.counter("FirstCommits.besideArchive", "millis")),
             atMost(
-                    "that relative to another checkout",
-                    "times",
-                    Double.NaN,
-                    figures -> figures.counter("FirstCommits.besideArchive", "millis")
-                            / figures.counter("FirstCommits.besideArchive", "otherMillis")),
-            atMost(
                     "that with an archive of classes, relative to without",
                     "times",
                     0.5,
                     figures -> figures.counter("FirstCommits.besideArchive", "ratio")),
-            atMost("revtree --version, as a process", "ms", 150, figures -> starts(figures, "--version")),
-            atMost(
-                    "revtree get, as a process on RocksDB",
-                    "ms",
-                    450,
-                    figures -> starts(figures, "get /devices/olt-01")),
             atMost("revtree plan for 10,000 files, as a process", "s", 5, figures -> plans(figures, 10_000)),
             atMost(
                     "the same for 100,000 files, relative to 10,000",
@@ -204,12 +131,6 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
             .flatMap(goals -> goals)
             .toList();
 
-    private static final List<Goal> REDIS_CLIENTS = List.of(
-            redisClients("updates by one thread", "one"),
-            redisClients("updates by 32 threads", "many"),
-            redisClients("100,000 added in one commit", "adds"),
-            redisClients("all 100,000 read with nothing in memory", "reads"));
-
     private static final List<Goal> WRITERS = List.of(
             atMost("16 writers of 4 threads, store 2 ms away: refused", "commits", 0, writers("refused")),
             atMost("their longest wait", "ms", 1_000, writers("longestMillis")),
@@ -220,69 +141,25 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
     static final List<Goal> ALL = Stream.of(
                     EMBEDDED.stream(),
                     LongHistory.goals(),
-                    IndexedUpdates.goals(),
-                    LeafDiffs.goals(),
                     RuledCommits.goals(),
                     SealedImports.goals(),
                     Migrations.goals(),
                     BulkCommands.goals(),
                     Rollbacks.goals(),
                     GrantedCalls.goals(),
-                    OpenProposals.goals(),
                     RedisReach.goals(),
                     RedisReconcilers.goals(),
                     RedisWaves.goals(),
                     RedisAgents.goals(),
                     PostgresGrowth.goals(),
-                    Stream.of(1_000, 100_000)
-                            .flatMap(children -> Stream.concat(checks(children, false), checks(children, true))),
                     WRITERS.stream(),
                     SERVER.stream(),
-                    Stream.of(1_000, 10_000).flatMap(Goal::largeTree),
-                    Arrays.stream(Engine.values()).flatMap(Goal::figuresOf),
-                    REDIS_CLIENTS.stream())
+                    Arrays.stream(Engine.values()).flatMap(Goal::figuresOf))
             .flatMap(goals -> goals)
             .toList();
 
-    private static Stream<Goal> largeTree(int tags) {
-        return Stream.of(
-                largeTree(tags, "set a tag", "store calls", 10, "tagCalls"),
-                largeTree(tags, "read for that", "KB", 1, "tagKilobytes"),
-                largeTree(tags, "create a branch", "store calls", 15, "branchCalls"),
-                largeTree(tags, "read for that", "KB", 5, "branchKilobytes"),
-                largeTree(tags, "merge a recent branch", "store calls", 60, "mergeCalls"),
-                largeTree(tags, "read for that", "KB", 100, "mergeKilobytes"),
-                largeTree(tags, "list all tags", "store calls", 15, "listCalls"),
-                largeTree(tags, "read for that", "KB", Double.NaN, "listKilobytes"),
-                largeTree(tags, "diff of one child among all added", "store calls", 20, "placeDiffCalls"),
-                largeTree(tags, "read for that", "KB", 20, "placeDiffKilobytes"),
-                largeTree(tags, "diff of 20,000 added children", "store calls", 100, "importDiffCalls"),
-                largeTree(tags, "read for that", "KB", Double.NaN, "importDiffKilobytes"),
-                largeTree(tags, "a commit that matches one of the watches", "ms", Double.NaN, "oneWatchMillis"),
-                largeTree(tags, "a commit that matches all watches", "ms", Double.NaN, "allWatchesMillis"));
-    }
-
-    private static Goal largeTree(int tags, String job, String unit, double bound, String counter) {
-        return atMost(
-                number(tags) + " tags and watches: " + job,
-                unit,
-                bound,
-                figures -> figures.counter("LargeTrees.smallJobs", counter, "tags=" + tags));
-    }
-
     private static ToDoubleFunction<Figures> writers(String counter) {
         return figures -> figures.counter("ContendingWriters.besideOne", counter, "writers=16x4");
-    }
-
-    private static Stream<Goal> checks(int children, boolean transactions) {
-        String name = (transactions ? "transactions" : "edits") + " of one of " + number(children) + ": ";
-        Function<String, ToDoubleFunction<Figures>> counter = wanted -> figures -> figures.counter(
-                "CheckedCommits.besideRelease", wanted, "children=" + children, "transactions=" + transactions);
-        return Stream.of(
-                atLeast(name + "without checks", "commits/s", Double.NaN, counter.apply("uncheckedPerSecond")),
-                atLeast(name + "relative to the other release", "times", 0.97, counter.apply("ratioToRelease")),
-                atLeast(name + "with one check, relative to none", "times", Double.NaN, counter.apply("checkedRatio")),
-                atMost(name + "time of that check", "µs", Double.NaN, counter.apply("checkMicros")));
     }
 
     private static Stream<Goal> figuresOf(Engine engine) {
@@ -367,15 +244,6 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                 figures -> figures.counter("ServedEtcd.besideGateway", counter));
     }
 
-    private static Goal redisClients(String what, String counter) {
-        return atLeast(
-                "Redis, " + what + ": Jedis relative to Lettuce",
-                "times",
-                Double.NaN,
-                figures -> figures.where("children", "100000"::equals)
-                        .counter("RedisClients.jedisBesideLettuce", counter));
-    }
-
     private static Goal atLeast(String what, String unit, double bound, ToDoubleFunction<Figures> measured) {
         return new Goal(what, unit, false, bound, measured);
     }
@@ -406,17 +274,9 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
         return figures.counter("RocksDbUpdates.besideRaw", counter, "sync=" + sync);
     }
 
-    private static double concurrent(Figures figures, String store, String counter) {
-        return figures.counter("ConcurrentUpdates.oneThreadBesideEight", counter, "store=" + store);
-    }
-
     private static double verifies(Figures figures, int commits, String counter) {
         return figures.counter(
                 "Verifies.plainBesideCompressed", counter, "store=" + FreshStore.ROCKSDB, "commits=" + commits);
-    }
-
-    private static double starts(Figures figures, String command) {
-        return figures.counter("CommandStarts.besideOther", "millis", "command=" + command);
     }
 
     private static double plans(Figures figures, int files) {

@@ -1,6 +1,5 @@
 package io.revtree.benchmarks;
 
-import java.util.Locale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -12,6 +11,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
@@ -168,7 +168,8 @@ public final class HttpLoad {
                 return false;
             }
             if (text.indexOf(expected.apply(number), headEnd) < 0) {
-                throw new IllegalStateException(server + " did not answer with " + expected.apply(number) + ": " + text);
+                throw new IllegalStateException(
+                        server + " did not answer with " + expected.apply(number) + ": " + text);
             }
             answered++;
             longestNanos = Math.max(longestNanos, System.nanoTime() - sentNanos);

@@ -28,7 +28,7 @@ public final class Main {
           -p url=URL[,URL]  servers for the benchmarks of engines, as redis://127.0.0.1:6379/{tree}, where {tree}
                         stands for the name of the tree. The benchmarks write, compact and delete a lot: use
                         servers that nobody else uses
-          -p redis=URL  server on which the two Redis clients are compared, and reconcilers run
+          -p redis=URL  server on which reconcilers and agents run
           -p etcd=URL   etcd on which revtree serve is compared with etcd's gateway, with {tree} as above
           -p children=1000, -prof gc, -jvmArgs "-Xms8g -Xmx8g", -f 3 and so on: options of JMH
 
