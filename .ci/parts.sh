@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint tests integration)
-full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz release)
+full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
 container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -91,7 +91,8 @@ part_lint() {
     cd "$work/lint" || return
     renice -n 5 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
-    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} || status=1
+    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+        benchmarks/{run,compare,dogma,build.sh} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
         actionlint || status=1
@@ -171,6 +172,12 @@ part_fuzz() {
         done < <(sed -n '/@FuzzTest/,/ void / s/.* void \([A-Za-z0-9]*\)(.*/\1/p' "$file")
     done < <(grep -rl @FuzzTest -- */src/test/java)
     return "$status"
+}
+
+# It fails if an operation fails, never because of a time: the table in its log is for people.
+part_compare() {
+    clone_checkout "$work/compare"
+    "$work/compare/benchmarks/compare"
 }
 
 # The first command of the README, and what the workflow of a release does.

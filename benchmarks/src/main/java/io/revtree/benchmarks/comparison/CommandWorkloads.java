@@ -1,9 +1,9 @@
 package io.revtree.benchmarks.comparison;
 
-import java.nio.file.Files;
-import java.io.IOException;
 import io.revtree.Schema;
 import io.revtree.benchmarks.proto.Fleet;
+import java.io.IOException;
+import java.nio.file.Files;
 
 /** Commands as whole processes, on a RocksDB store with all {@link JsonUnits}. A turn is one command. Not thread-safe. */
 final class CommandWorkloads {
@@ -24,10 +24,19 @@ final class CommandWorkloads {
 
     /** Lets a version create the store, which so has that version's format. */
     static void createStore(RevtreeJar jar, Testbed testbed) throws IOException, InterruptedException {
-        Files.write(testbed.file("fleet.binpb"), Schema.of(Fleet.getDescriptor()).files().toByteArray());
+        Files.write(
+                testbed.file("fleet.binpb"),
+                Schema.of(Fleet.getDescriptor()).files().toByteArray());
         Files.writeString(testbed.file(FILE), JsonUnits.fleet(0));
         String brief = "-XX:TieredStopAtLevel=1";
-        jar.run(testbed, brief, "init", "--schema", "fleet.binpb", "--root", Fleet.getDescriptor().getFullName());
+        jar.run(
+                testbed,
+                brief,
+                "init",
+                "--schema",
+                "fleet.binpb",
+                "--root",
+                Fleet.getDescriptor().getFullName());
         jar.run(testbed, brief, "import", FILE);
     }
 
@@ -50,7 +59,8 @@ final class CommandWorkloads {
         double perSecond = 1e9 / (System.nanoTime() - began);
         String stored = arguments[0].equals("get") ? output : jar.run(testbed, archiveOption(), "get", PATH);
         if (!stored.contains(JsonUnits.serialNumber(version))) {
-            throw new IllegalStateException(PATH + " of " + jar.name() + " lacks " + JsonUnits.serialNumber(version) + ": " + stored);
+            throw new IllegalStateException(
+                    PATH + " of " + jar.name() + " lacks " + JsonUnits.serialNumber(version) + ": " + stored);
         }
         return perSecond;
     }

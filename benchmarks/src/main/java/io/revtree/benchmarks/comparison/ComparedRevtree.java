@@ -1,8 +1,9 @@
 package io.revtree.benchmarks.comparison;
 
+import com.google.gson.JsonArray;
 import java.io.IOException;
-import java.util.Map;
 import java.net.URI;
+import java.util.Map;
 
 /** A process of {@code revtree serve} on RocksDB, without a login. It syncs each commit and logs each request, as by default. */
 final class ComparedRevtree extends ComparedServer {
@@ -14,7 +15,8 @@ final class ComparedRevtree extends ComparedServer {
     static ComparedRevtree start(RevtreeJar jar, Testbed testbed) throws IOException, InterruptedException {
         CommandWorkloads.createStore(jar, testbed);
         Process server = jar.start(testbed, HEAP, "serve", "--no-login", "--listen", HOST + ":0");
-        return new ComparedRevtree(URI.create(testbed.readLine(server, "revtree serve of " + jar.name())).getPort());
+        return new ComparedRevtree(URI.create(testbed.readLine(server, "revtree serve of " + jar.name()))
+                .getPort());
     }
 
     @Override
@@ -29,6 +31,15 @@ final class ComparedRevtree extends ComparedServer {
 
     @Override
     long head() throws IOException, InterruptedException {
-        return call(Request.get("/v1/log?limit=1")).getAsJsonArray("commits").get(0).getAsJsonObject().get("sequence").getAsLong();
+        return log("limit=1").get(0).getAsJsonObject().get("sequence").getAsLong();
+    }
+
+    @Override
+    JsonArray history(int unit) throws IOException, InterruptedException {
+        return log("limit=100&path=" + JsonUnits.path(unit));
+    }
+
+    private JsonArray log(String query) throws IOException, InterruptedException {
+        return call(Request.get("/v1/log?" + query)).getAsJsonObject().getAsJsonArray("commits");
     }
 }

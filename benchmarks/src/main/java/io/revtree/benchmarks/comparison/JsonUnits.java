@@ -1,8 +1,8 @@
 package io.revtree.benchmarks.comparison;
 
+import io.revtree.benchmarks.Units;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import io.revtree.benchmarks.Units;
 
 /** The records of the compared servers and commands, as JSON of about 100 bytes. Each version of a record has another serial number. */
 final class JsonUnits {
@@ -29,11 +29,13 @@ final class JsonUnits {
     }
 
     static String unit(int unit, long version) {
-        return "{\"id\":\"" + id(unit) + "\",\"serial_number\":\"" + serialNumber(version) + "\",\"address\":\"" + id(unit)
-                + ".example\",\"site\":\"north\",\"ports\":48}";
+        return "{\"id\":\"" + id(unit) + "\",\"serial_number\":\"" + serialNumber(version) + "\",\"address\":\""
+                + id(unit) + ".example\",\"site\":\"north\",\"ports\":48}";
     }
 
     static String fleet(long version) {
-        return IntStream.range(0, COUNT).mapToObj(unit -> unit(unit, version)).collect(Collectors.joining(",", "{\"units\":[", "]}"));
+        return IntStream.range(0, COUNT)
+                .mapToObj(unit -> unit(unit, version))
+                .collect(Collectors.joining(",", "{\"units\":[", "]}"));
     }
 }

@@ -1,20 +1,20 @@
 package io.revtree.benchmarks.comparison;
 
+import static io.revtree.benchmarks.comparison.Workload.expect;
+
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
-import java.time.Duration;
-import java.io.IOException;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
-import java.util.List;
 import io.revtree.Retention;
-import java.util.SplittableRandom;
 import io.revtree.benchmarks.Units;
-import static io.revtree.benchmarks.comparison.Workload.expect;
-
 import io.revtree.benchmarks.proto.Fleet;
 import io.revtree.benchmarks.proto.Unit;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * The program that measures one operation of the library, on a tree of 100,000 children. For each empty line of its input, it takes a turn
@@ -86,29 +86,45 @@ final class LibraryWorkloads {
     }
 
     private Workload reads(ConfigRoot root) {
-        List<String> paths = random.ints(CHILDREN, 0, CHILDREN).mapToObj(units::path).toList();
-        return repeated(paths.size(), () -> paths.forEach(path -> expect(path, 1, root.get(path, Unit.class).getChanges())));
+        List<String> paths =
+                random.ints(CHILDREN, 0, CHILDREN).mapToObj(units::path).toList();
+        return repeated(
+                paths.size(),
+                () -> paths.forEach(
+                        path -> expect(path, 1, root.get(path, Unit.class).getChanges())));
     }
 
     private Workload diffs(ConfigRoot root) {
         String from = root.head().commit().id().toString();
         root.transactVoid(transaction -> updateSpread(transaction, 0));
         String to = root.head().commit().id().toString();
-        return repeated(1, () -> expect("changes", CHANGES, root.diff(from, to).changes().size()));
+        return repeated(
+                1,
+                () -> expect("changes", CHANGES, root.diff(from, to).changes().size()));
     }
 
     private Workload merges(ConfigRoot root) {
         ConfigBranch side = root.branch("side", "main");
         side.transactVoid(transaction -> updateSpread(transaction, 0));
         root.transactVoid(transaction -> updateSpread(transaction, CHILDREN / CHANGES / 2));
-        return repeated(1, () -> expect("merged changes", CHANGES, root.previewMerge("side").changes().size()));
+        return repeated(
+                1,
+                () -> expect(
+                        "merged changes",
+                        CHANGES,
+                        root.previewMerge("side").changes().size()));
     }
 
     private Workload logs(ConfigRoot root) {
         for (int i = 0; i < HISTORY_COMMITS; i++) {
             update(root, i % (HISTORY_COMMITS / CHANGES) == 0 ? 0 : random.nextInt(1, CHILDREN));
         }
-        return repeated(1, () -> expect("commits of the child", 1 + CHANGES, root.log(units.path(0)).count()));
+        return repeated(
+                1,
+                () -> expect(
+                        "commits of the child",
+                        1 + CHANGES,
+                        root.log(units.path(0)).count()));
     }
 
     private void commit(ConfigRoot root, int commits) {

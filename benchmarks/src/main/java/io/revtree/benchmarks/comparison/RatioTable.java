@@ -1,9 +1,9 @@
 package io.revtree.benchmarks.comparison;
 
-import java.util.Arrays;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** A Markdown table on stdout, with a row for each pair of workloads. A ratio compares adjacent turns, since a machine's speed drifts. */
 final class RatioTable {
@@ -14,12 +14,14 @@ final class RatioTable {
     private RatioTable() {}
 
     static void printHead(String own, String other) {
-        System.out.println("| operation | " + own + ", per second | " + other + ", per second | ratio, median | lowest to highest |");
+        System.out.println("| operation | " + own + ", per second | " + other
+                + ", per second | ratio, median | lowest to highest |");
         System.out.println("|---|---|---|---|---|");
     }
 
     /** Runs two workloads in turns, and prints their row. */
-    static void measure(String operation, int warmupTurns, Workload own, Workload other) throws IOException, InterruptedException {
+    static void measure(String operation, int warmupTurns, Workload own, Workload other)
+            throws IOException, InterruptedException {
         for (int turn = 0; turn < warmupTurns; turn++) {
             own.turn();
             other.turn();
@@ -32,9 +34,13 @@ final class RatioTable {
             others[turn + 1] = undisturbed(other);
             owns[turn + 1] = undisturbed(own);
         }
-        double[] ratios = IntStream.range(0, TURNS).mapToDouble(turn -> owns[turn] / others[turn]).sorted().toArray();
-        System.out.printf("| %s | %s | %s | %s | %s to %s |%n", operation, median(owns), median(others), median(ratios),
-                number(ratios[0]), number(ratios[TURNS - 1]));
+        double[] ratios = IntStream.range(0, TURNS)
+                .mapToDouble(turn -> owns[turn] / others[turn])
+                .sorted()
+                .toArray();
+        System.out.printf(
+                "| %s | %s | %s | %s | %s to %s |%n",
+                operation, median(owns), median(others), median(ratios), number(ratios[0]), number(ratios[TURNS - 1]));
     }
 
     private static double undisturbed(Workload workload) throws IOException, InterruptedException {

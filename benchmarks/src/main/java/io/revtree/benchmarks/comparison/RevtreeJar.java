@@ -1,28 +1,29 @@
 package io.revtree.benchmarks.comparison;
 
-import java.util.ArrayList;
 import io.revtree.benchmarks.CommandStarts;
-import java.util.Comparator;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
 import java.lang.module.ModuleDescriptor;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** One version of Revtree, as a jar with the library, the command line and all that they need. */
 record RevtreeJar(String name, Path file) {
 
     private static final Path CHECKOUT = CommandStarts.own();
     private static final Path RELEASES = CHECKOUT.resolve("integration-tests/releases");
-    private static final Pattern OWN_ENTRY = Pattern.compile("/(io/revtree/|revtree/|META-INF/services/io\\.revtree\\.).*");
+    private static final Pattern OWN_ENTRY =
+            Pattern.compile("/(io/revtree/|revtree/|META-INF/services/io\\.revtree\\.).*");
 
     static RevtreeJar ofThisBuild() {
         return new RevtreeJar("this build", CHECKOUT.resolve("config-cli/target/revtree.jar"));
@@ -42,7 +43,8 @@ record RevtreeJar(String name, Path file) {
     static RevtreeJar ofRelease(String release, Path file) throws IOException {
         Files.copy(ofThisBuild().file(), file);
         try (FileSystem jar = FileSystems.newFileSystem(file);
-                FileSystem released = FileSystems.newFileSystem(RELEASES.resolve(release).resolve("revtree.jar"))) {
+                FileSystem released =
+                        FileSystems.newFileSystem(RELEASES.resolve(release).resolve("revtree.jar"))) {
             for (Path entry : entries(jar)) {
                 if (OWN_ENTRY.matcher(entry.toString()).matches()) {
                     Files.delete(entry);
@@ -66,8 +68,18 @@ record RevtreeJar(String name, Path file) {
     /** Starts a JVM with this version of the library, for one of the {@link LibraryWorkloads}. */
     Workload library(Testbed testbed, String operation) throws IOException {
         String classPath = CHECKOUT.resolve("benchmarks/target/classes") + File.pathSeparator + file;
-        Process process = testbed.start(List.of(Testbed.JAVA, "-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "-XX:+AlwaysPreTouch", "-cp", classPath,
-                LibraryWorkloads.class.getName(), operation), Map.of());
+        Process process = testbed.start(
+                List.of(
+                        Testbed.JAVA,
+                        "-Xms3g",
+                        "-Xmx3g",
+                        "-XX:+UseG1GC",
+                        "-XX:+AlwaysPreTouch",
+                        "-cp",
+                        classPath,
+                        LibraryWorkloads.class.getName(),
+                        operation),
+                Map.of());
         return () -> {
             if (process.isAlive()) {
                 process.getOutputStream().write('\n');
@@ -79,9 +91,20 @@ record RevtreeJar(String name, Path file) {
 
     /** Starts a command on the testbed's RocksDB store. The launcher of this checkout chooses further options of the JVM. */
     Process start(Testbed testbed, String javaOptions, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of("sh", CHECKOUT.resolve("dist/archives/lib/launch.sh").toString()));
+        List<String> command = new ArrayList<>(
+                List.of("sh", CHECKOUT.resolve("dist/archives/lib/launch.sh").toString()));
         command.addAll(List.of(arguments));
-        return testbed.start(command, Map.of("jar", file.toString(), "archive", "", "REVTREE_JAVA_OPTS", javaOptions, "REVTREE_STORE", "rocksdb:store"));
+        return testbed.start(
+                command,
+                Map.of(
+                        "jar",
+                        file.toString(),
+                        "archive",
+                        "",
+                        "REVTREE_JAVA_OPTS",
+                        javaOptions,
+                        "REVTREE_STORE",
+                        "rocksdb:store"));
     }
 
     /** Runs a command to its end, and returns its output. */

@@ -1,19 +1,20 @@
 package io.revtree.benchmarks.comparison;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.file.Files;
 import io.revtree.benchmarks.FreshStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
 
 /** A temporary folder with the processes that run in it. Closing it, or the end of this JVM, removes both. Thread-safe. */
 final class Testbed implements AutoCloseable {
 
-    static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private static final int IDLE_MILLIS = 50;
     private static final int IDLE_ATTEMPTS = 20;
@@ -32,7 +33,9 @@ final class Testbed implements AutoCloseable {
 
     /** Starts a process without the caller's settings of Revtree, which could name a real store or server. */
     synchronized Process start(List<String> command, Map<String, String> variables) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(file("stderr").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectError(file("stderr").toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("REVTREE_"));
         builder.environment().put("XDG_CONFIG_HOME", folder.toString());
         builder.environment().putAll(variables);
@@ -53,7 +56,8 @@ final class Testbed implements AutoCloseable {
     /** Returns an exception with the end of the last process's stderr. */
     IllegalStateException failure(String name) throws IOException {
         List<String> log = Files.readAllLines(file("stderr"));
-        return new IllegalStateException(name + " has failed:\n" + String.join("\n", log.subList(Math.max(0, log.size() - LOG_LINES), log.size())));
+        return new IllegalStateException(name + " has failed:\n"
+                + String.join("\n", log.subList(Math.max(0, log.size() - LOG_LINES), log.size())));
     }
 
     /** Waits up to a second until no process of any testbed still compiles code or collects garbage from its last turn. */
@@ -68,7 +72,11 @@ final class Testbed implements AutoCloseable {
     }
 
     private static long processorMillis() {
-        return ProcessHandle.current().children().flatMap(child -> child.info().totalCpuDuration().stream()).mapToLong(Duration::toMillis).sum();
+        return ProcessHandle.current()
+                .children()
+                .flatMap(child -> child.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toMillis)
+                .sum();
     }
 
     @Override
