@@ -16,7 +16,20 @@ public final class BranchHead {
     private final Tree tree;
     private final SkipChain skipChain;
 
-    BranchHead(byte[] value, HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
+    private final boolean isClaimed;
+
+/** Creates the head that a draft leads to. */
+BranchHead(HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
+this(ref.value(), false, ref, commit, tree, skipChain);
+}
+
+/** Creates a head that was read from the store. */
+BranchHead(byte[] value, HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
+this(value, HeadRef.isClaimed(value), ref, commit, tree, skipChain);
+}
+
+private BranchHead(byte[] value, boolean isClaimed, HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
+this.isClaimed = isClaimed;
         this.value = value;
         this.ref = ref;
         this.commit = commit;
@@ -39,7 +52,12 @@ public final class BranchHead {
         return ref.birth();
     }
 
-    /** Returns the decoded value of the ref. */
+    /** Returns whether the ref has the mark of a writer that has the turn. */
+boolean isClaimed() {
+return isClaimed;
+}
+
+/** Returns the decoded value of the ref. */
     HeadRef ref() {
         return ref;
     }

@@ -366,7 +366,7 @@ final class Drafter {
                 CommitObject.write(next.tree().id(), next.schema(), List.of(), 0, repository.now(), info, null, batch);
         HeadRef head = base.ref().rebornAt(first);
         return new Draft(
-                base, new BranchHead(head.value(), head, first, next.tree(), SkipChain.of(first)), batch, false, null);
+                base, new BranchHead(head, first, next.tree(), SkipChain.of(first)), batch, false, null);
     }
 
     /** @param merged the second parent; null for none */
@@ -389,13 +389,13 @@ final class Drafter {
         // This is the head that the branch gets when the draft lands.
         HeadRef head = base.ref().at(commit);
         return new Draft(
-                base, new BranchHead(head.value(), head, commit, tree, skipTarget.nearer(commit)), batch, false, null);
+                base, new BranchHead(head, commit, tree, skipTarget.nearer(commit)), batch, false, null);
     }
 
     private static Draft fastForward(BranchHead base, BranchUpdate.FastForward forward) {
         CommitObject to = forward.to();
         HeadRef head = base.ref().at(to);
-        BranchHead next = new BranchHead(head.value(), head, to, forward.tree(), SkipChain.of(to));
+        BranchHead next = new BranchHead(head, to, forward.tree(), SkipChain.of(to));
         return new Draft(base, next, new ObjectBatch(), true, null);
     }
 }

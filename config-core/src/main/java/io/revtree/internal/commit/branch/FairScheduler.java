@@ -140,7 +140,7 @@ final class FairScheduler {
     }
 
     private boolean isNewClaim(BranchHead head) {
-        if (!HeadRef.isClaimed(head.value()) || Arrays.equals(head.value(), knownClaim)) {
+        if (!head.isClaimed() || Arrays.equals(head.value(), knownClaim)) {
             return false;
         }
         knownClaim = head.value();
@@ -293,7 +293,7 @@ final class FairScheduler {
         private boolean claim() {
             long version = groupCommit.headVersion();
             BranchHead head = groupCommit.head();
-            if (HeadRef.isClaimed(head.value())) {
+            if (head.isClaimed()) {
                 return true;
             }
             byte[] claimed = head.ref().claimedValue();

@@ -102,7 +102,7 @@ public final class SideBranch<S> {
     }
 
     /**
-     * Reads the newest state. That takes three calls of the store, or one if the commit and its root are in the cache.
+     * Reads the newest state. That takes three calls of the store, or one if this process has written or read it before.
      *
      * @return null if the branch does not exist
      * @throws UnreadableTreeException if the users' tree has format version 1
@@ -133,7 +133,8 @@ public final class SideBranch<S> {
     private @Nullable Tree readTree() {
         checkFormat();
         try {
-            return new HeadReader(repository(), name).read(null).tree();
+            Branch written = branch.get();
+return new HeadReader(repository(), name).read(written == null ? null : written.head()).tree();
         } catch (RevisionNotFoundException e) {
             return null;
         } catch (CorruptObjectException e) {
