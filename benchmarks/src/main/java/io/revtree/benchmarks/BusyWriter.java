@@ -23,13 +23,10 @@ final class BusyWriter implements AutoCloseable {
 
     static final Units UNITS = new Units(10_000, 1);
 
-    private static final long WARMUP_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final long MEASURED_SECONDS = 8;
-
     private final ConfigRoot root;
     private final int number;
     private final int writers;
-    private final int threads;
+    
 
     /** Results of the measured time. A commit counts if it ends in that time; its wait also counts if it ends later. */
     record Tally(long commits, long refused, long longestNanos) {
@@ -49,47 +46,39 @@ final class BusyWriter implements AutoCloseable {
         String line() {
             return commits + " " + refused + " " + longestNanos;
         }
-
-        double perSecond() {
-            return commits / (double) MEASURED_SECONDS;
-        }
     }
 
     /** @param number which of the writers this is, from 0 */
-    BusyWriter(KvStore store, int number, int writers, int threads) {
+    BusyWriter(KvStore store, int number, int writers) {
         this.root =
                 ConfigRoot.builder(store, Schema.of(Fleet.getDefaultInstance())).open(Fleet.getDefaultInstance());
         this.number = number;
         this.writers = writers;
-        this.threads = threads;
+        
         for (int i = 0; i < UNITS.count(); i++) {
             var unused = root.get(UNITS.path(i)); // a process that has run for a while has the tree in its cache
         }
     }
 
-    /** Runs a writer as a process: URL, number, writers, threads. It prints a line, begins after a line of input, and prints its tally. */
-    public static void main(String[] args) throws IOException {
+    /** Runs a writer as a process: URL, number, writers. For each line of input, a number of threads, it commits and prints a tally. */
+    public static void main(String[] args) {
         Committers.warmUp(UNITS, 2);
         try (KvStore store = KvStores.open(args[0]);
-                BusyWriter writer = new BusyWriter(
-                        store, Integer.parseInt(args[1]), Integer.parseInt(args[2]), Integer.parseInt(args[3]))) {
-            System.out.println("ready");
-            var unused = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-            System.out.println(writer.run().line());
+                BusyWriter writer = new BusyWriter(store, Integer.parseInt(args[1]), Integer.parseInt(args[2]))) {
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
+                    .forEach(threads -> System.out.println(writer.run(Integer.parseInt(threads), 0, EngineWriters.BLOCK_SECONDS).line()));
         }
     }
 
-    /** Commits for the time of the warm-up and the measured time. */
-    Tally run() {
-        long from = System.nanoTime() + WARMUP_NANOS;
-        long until = from + TimeUnit.SECONDS.toNanos(MEASURED_SECONDS);
+    Tally run(int threads, int warmupSeconds, int measuredSeconds) {
+        long from = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmupSeconds);
+        long until = from + TimeUnit.SECONDS.toNanos(measuredSeconds);
         try (Committers pool = new Committers(root, UNITS, threads)) {
-            return Tally.sum(pool.inAllThreads(thread -> () -> commit(number * threads + thread, from, until)));
+            return Tally.sum(pool.inAllThreads(thread -> () -> commit(number * threads + thread, writers * threads, from, until)));
         }
     }
 
-    private Tally commit(int thread, long from, long until) {
-        int all = writers * threads;
+    private Tally commit(int thread, int all, long from, long until) {
         SplittableRandom random = new SplittableRandom(from + thread);
         long commits = 0;
         long refused = 0;

@@ -23,6 +23,8 @@ import org.openjdk.jmh.annotations.State;
 public class ContendingWriters extends SideBySide {
 
     private static final int DELAY_MILLIS = 2;
+private static final int WARMUP_SECONDS = 3;
+private static final int MEASURED_SECONDS = 8;
 
     /** Number of roots, and of threads in each. */
     @Param({"16x4", "4x4", "2x1"})
@@ -48,11 +50,11 @@ public class ContendingWriters extends SideBySide {
         /** The same for the first writer. */
         public double firstShare;
 
-        void set(List<Tally> each, Tally alone) {
+        void set(List<Tally> each, Tally alone, double seconds) {
             Tally all = Tally.sum(each);
             double equalShare = all.commits() / (double) each.size();
-            perSecond = all.perSecond();
-            alonePerSecond = alone.perSecond();
+            perSecond = all.commits() / seconds;
+            alonePerSecond = alone.commits() / seconds;
             ratio = perSecond / alonePerSecond;
             refused = (double) all.refused();
             longestMillis = all.longestNanos() / 1e6;
@@ -73,7 +75,7 @@ public class ContendingWriters extends SideBySide {
     public void besideOne(Shares shares) {
         Committers.warmUp(BusyWriter.UNITS, threads(writers));
         Tally alone = run(1).get(0);
-        shares.set(run(roots(writers)), alone);
+        shares.set(run(roots(writers)), alone, MEASURED_SECONDS);
     }
 
     private List<Tally> run(int roots) {
@@ -87,12 +89,12 @@ public class ContendingWriters extends SideBySide {
                 BusyWriter.UNITS.fill(root);
             }
             List<BusyWriter> all = IntStream.range(0, roots)
-                    .mapToObj(number -> new BusyWriter(store, number, roots, threads(writers)))
+                    .mapToObj(number -> new BusyWriter(store, number, roots))
                     .toList();
             store.startDelaying();
             List<CompletableFuture<Tally>> running = new ArrayList<>();
             all.forEach(
-                    writer -> running.add(CompletableFuture.supplyAsync(writer::run, run -> new Thread(run).start())));
+                    writer -> running.add(CompletableFuture.supplyAsync(() -> writer.run(threads(writers), WARMUP_SECONDS, MEASURED_SECONDS), run -> new Thread(run).start())));
             List<Tally> tallies = running.stream().map(CompletableFuture::join).toList();
             all.forEach(BusyWriter::close);
             return tallies;

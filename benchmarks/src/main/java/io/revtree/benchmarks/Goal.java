@@ -126,10 +126,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     Double.NaN,
                     figures -> 1_000_000 * 1_000 / figures.score("SmallHeap.readAllByPages")));
 
-    private static final List<Goal> SERVER = Stream.of(
-                    calls("over HTTP: ", "served"), calls("the same in process: ", "own"), servedEtcd())
-            .flatMap(goals -> goals)
-            .toList();
+
 
     private static final List<Goal> WRITERS = List.of(
             atMost("16 writers of 4 threads, store 2 ms away: refused", "commits", 0, writers("refused")),
@@ -140,7 +137,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
 
     static final List<Goal> ALL = Stream.of(
                     EMBEDDED.stream(),
-                    LongHistory.goals(),
+                    LongHistory.goals(), OldBranches.goals(),
                     RuledCommits.goals(),
                     SealedImports.goals(),
                     Migrations.goals(),
@@ -153,7 +150,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     RedisAgents.goals(),
                     PostgresGrowth.goals(),
                     WRITERS.stream(),
-                    SERVER.stream(),
+                    GrpcReads.goals(), ServedEtcd.goals(), EngineWriters.goals(),
                     Arrays.stream(Engine.values()).flatMap(Goal::figuresOf))
             .flatMap(goals -> goals)
             .toList();
@@ -207,41 +204,6 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                         "ms",
                         engine.isRedis() ? 2_000 : Double.NaN,
                         figures -> imports(figures, engine, "coldReadMillis")));
-    }
-
-    private static Stream<Goal> calls(String name, String side) {
-        return Stream.of(
-                calls(name + "reads by 32 clients", "reads/s", "read", side + "PerSecond"),
-                calls(name + "99th percentile of these", "ms", "read", side + "99thMillis"),
-                calls(name + "processor time of a read", "µs", "read", side + "CpuMicros"),
-                calls(name + "commits by 32 clients", "commits/s", "commit", side + "PerSecond"),
-                calls(name + "99th percentile of these", "ms", "commit", side + "99thMillis"),
-                calls(name + "processor time of a commit", "µs", "commit", side + "CpuMicros"),
-                calls(name + "a commit and its event, median", "ms", "event", side + "MedianMillis"),
-                calls(name + "99th percentile of these", "ms", "event", side + "99thMillis"));
-    }
-
-    private static Goal calls(String what, String unit, String benchmark, String counter) {
-        return atMost(what, unit, Double.NaN, figures -> figures.counter("ServedCalls." + benchmark, counter));
-    }
-
-    private static Stream<Goal> servedEtcd() {
-        return Stream.of(
-                servedEtcd("commits beside puts of etcd's gateway", "times", 0.4, "commitRatio"),
-                servedEtcd("reads beside those of the gateway", "times", 2, "readRatio"),
-                servedEtcd("commits", "commits/s", Double.NaN, "commits"),
-                servedEtcd("longest of these", "ms", Double.NaN, "longestCommitMillis"),
-                servedEtcd("commits of one field of one node", "commits/s", Double.NaN, "oneNodeCommits"),
-                servedEtcd("longest of these", "ms", Double.NaN, "longestOneNodeMillis"),
-                servedEtcd("reads", "reads/s", Double.NaN, "reads"));
-    }
-
-    private static Goal servedEtcd(String what, String unit, double bound, String counter) {
-        return atLeast(
-                "server on etcd, 32 clients: " + what,
-                unit,
-                bound,
-                figures -> figures.counter("ServedEtcd.besideGateway", counter));
     }
 
     private static Goal atLeast(String what, String unit, double bound, ToDoubleFunction<Figures> measured) {

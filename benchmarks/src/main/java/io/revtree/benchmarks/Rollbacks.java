@@ -66,7 +66,7 @@ public class Rollbacks extends SideBySide {
                 new Goal(name + "with a deadline", "ms", true, Double.NaN, counter.apply("waitingMillis")),
                 new Goal(name + "rollback", "ms", true, Double.NaN, counter.apply("rollbackMillis")),
                 new Goal(name + "beside a busy writer", "ms", true, Double.NaN, counter.apply("contendedMillis")),
-                new Goal(name + "rollback after 20000 commits", "ms", true, Double.NaN, counter.apply("lateMillis")),
+                new Goal(name + "rollback after 20000 commits", "ms", true, 1_000, counter.apply("lateMillis")),
                 new Goal(name + "longest wait meanwhile", "ms", true, Double.NaN, counter.apply("longestWaitMillis")));
     }
 

@@ -1,5 +1,7 @@
 package io.revtree.benchmarks;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,6 +39,8 @@ public class ServedEtcd extends SideBySide {
     private static final int CLIENTS = 32;
     private static final int ROUNDS = 4;
     private static final int BLOCK_MILLIS = 1_000;
+private static final int PAIR_WARMUP_MILLIS = 70_000;
+private static final int PAIR_BLOCK_MILLIS = 3_000;
 
     /** Size of a device as JSON. */
     private static final int VALUE_BYTES = 400;
@@ -49,14 +53,13 @@ public class ServedEtcd extends SideBySide {
     @Param("")
     public String etcd;
 
-    /** Time for the server's compiler, which shares the processors with the load. */
-    @Param("60")
+    /** Time under load before the comparison with the gateway. The server's compiler shares the processors with that load. */
+@Param("15")
     public int warmupSeconds;
 
     private Path folder;
     private EngineStore engine;
-    private Process server;
-    private InetSocketAddress served;
+    private final List<Process> servers = new ArrayList<>();
 
     /** Results of both sides. */
     @State(Scope.Thread)
@@ -76,21 +79,41 @@ public class ServedEtcd extends SideBySide {
         public double longestOneNodeMillis;
     }
 
-    @Setup(Level.Iteration)
-    public void serve() throws IOException, InterruptedException {
+    static Stream<Goal> goals() {
+return Stream.of(
+goal("commits beside puts of etcd's gateway", "times", 0.4, "besideGateway", "commitRatio"),
+goal("reads beside those of the gateway", "times", 2, "besideGateway", "readRatio"),
+goal("commits", "commits/s", Double.NaN, "besideGateway", "commits"),
+goal("longest of these", "ms", Double.NaN, "besideGateway", "longestCommitMillis"),
+goal("commits of one field of one node", "commits/s", Double.NaN, "besideGateway", "oneNodeCommits"),
+goal("longest of these", "ms", Double.NaN, "besideGateway", "longestOneNodeMillis"),
+goal("reads", "reads/s", Double.NaN, "besideGateway", "reads"),
+goal("two servers beside one", "times", 0.8, "twoServers", "ratio"),
+goal("their longest commit", "ms", 500, "twoServers", "longestMillis"));
+}
+
+private static Goal goal(String what, String unit, double bound, String benchmark, String counter) {
+return new Goal("server on etcd, 32 clients: " + what, unit, unit.equals("ms"), bound, figures -> figures.counter("ServedEtcd." + benchmark, counter));
+}
+
+@Setup(Level.Iteration)
+    public void fill() throws IOException, InterruptedException {
         folder = FreshStore.newFolder();
         engine = EngineStore.open(etcd);
         run("demo", folder.resolve("demo").toString());
         run("schema", "--no-rules", "--store", "rocksdb:" + folder.resolve("demo/store"));
         run("copy", "--from", "rocksdb:" + folder.resolve("demo/store"), "--to", engine.url());
-        server = revtree("serve", "--store", engine.url(), "--listen", "127.0.0.1:0", "--no-login")
-                .redirectError(folder.resolve("requests.log").toFile())
-                .start();
+}
+
+private InetSocketAddress serve() throws IOException {
+Process server = revtree("serve", "--store", engine.url(), "--listen", "127.0.0.1:0", "--no-login")
+                .redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("requests.log").toFile())).start();
+servers.add(server);
         String url = server.inputReader(StandardCharsets.UTF_8).readLine();
         if (url == null) {
             throw new IllegalStateException("revtree serve did not start; see " + folder.resolve("requests.log"));
         }
-        served = new InetSocketAddress(
+        return new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), URI.create(url).getPort());
     }
 
@@ -115,14 +138,16 @@ public class ServedEtcd extends SideBySide {
 
     @TearDown(Level.Iteration)
     public void drop() throws InterruptedException {
-        server.destroy();
-        server.waitFor();
+        for (Process server : servers) {
+server.waitFor();
+}
         engine.close();
         FreshStore.delete(folder);
     }
 
     @Benchmark
-    public void besideGateway(Rates rates) {
+    public void besideGateway(Rates rates) throws IOException {
+InetSocketAddress served = serve();
         HttpLoad reads = new HttpLoad(served, i -> HttpLoad.request("GET", DEVICES.get(0), "", ""));
         HttpLoad commits = new HttpLoad(served, i -> patch(DEVICES.get((int) (i % DEVICES.size())), "a" + i));
         HttpLoad oneNode = new HttpLoad(served, i -> patch(DEVICES.get(0), "b" + i));
@@ -131,7 +156,6 @@ public class ServedEtcd extends SideBySide {
         HttpLoad gatewayReads = gateway("range", 1, "");
         List<HttpLoad> all = List.of(gatewayPuts, commits, gatewayReads, reads, oneNode);
         try {
-            all.forEach(load -> load.run(CLIENTS, BLOCK_MILLIS));
             for (int second = 0; second < warmupSeconds; second++) {
                 reads.run(CLIENTS, 300);
                 commits.run(CLIENTS, 600);
@@ -142,7 +166,7 @@ public class ServedEtcd extends SideBySide {
                 all.forEach(load -> load.run(CLIENTS, BLOCK_MILLIS));
             }
         } finally {
-            server.destroy(); // JMH does not tear down after a failure
+            servers.forEach(Process::destroy); // JMH does not tear down after a failure
         }
         rates.reads = reads.perSecond();
         rates.gatewayReads = gatewayReads.perSecond();
@@ -155,7 +179,45 @@ public class ServedEtcd extends SideBySide {
         rates.longestOneNodeMillis = oneNode.longestMillis();
     }
 
-    private static String patch(String device, String version) {
+    /** Two servers with half of the clients each, beside one with all. */
+@State(Scope.Thread)
+@AuxCounters(AuxCounters.Type.EVENTS)
+public static class Pair {
+public double perSecond;
+public double ratio;
+public double longestMillis;
+}
+
+@Benchmark
+public void twoServers(Pair pair) throws IOException {
+try {
+List<InetSocketAddress> both = List.of(serve(), serve());
+List<HttpLoad> together = List.of(patches(both.get(0), 0, "a"), patches(both.get(1), 1, "a"));
+HttpLoad alone = patches(both.get(0), 0, "b");
+runTogether(together, PAIR_WARMUP_MILLIS);
+together.forEach(HttpLoad::reset);
+for (int round = 0; round < ROUNDS; round++) {
+alone.run(CLIENTS, PAIR_BLOCK_MILLIS);
+runTogether(together, PAIR_BLOCK_MILLIS);
+}
+pair.perSecond = together.stream().mapToDouble(HttpLoad::perSecond).sum();
+pair.ratio = pair.perSecond / alone.perSecond();
+pair.longestMillis = together.stream().mapToDouble(HttpLoad::longestMillis).max().orElseThrow();
+} finally {
+servers.forEach(Process::destroy);
+}
+}
+
+/** Returns patches of every second device. */
+private static HttpLoad patches(InetSocketAddress server, int first, String prefix) {
+return new HttpLoad(server, i -> patch(DEVICES.get((int) ((first + 2 * i) % DEVICES.size())), prefix + i));
+}
+
+private static void runTogether(List<HttpLoad> loads, int millis) {
+loads.stream().map(load -> CompletableFuture.runAsync(() -> load.run(CLIENTS / loads.size(), millis), run -> new Thread(run).start())).toList().forEach(CompletableFuture::join);
+}
+
+private static String patch(String device, String version) {
         return HttpLoad.request(
                 "PATCH", device, "application/merge-patch+json", "{\"firmware_version\": \"" + version + "\"}");
     }
