@@ -5,6 +5,7 @@ import build.buf.validate.Ignore;
 import build.buf.validate.Rule;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.spi.NodeRules.Breach;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,10 @@ final class FieldChecks {
         return unlessExempt(List.of((subject, out) -> {
             Object value = subject.message().getField(field);
             if (!annotation.skipsEmpty() || !isEmpty(value)) {
-                out.addAll(rules.judge(value, placeIn(subject), subject.spareSteps()));
+                List<Breach> breaches = rules.judge(value, placeIn(subject), subject.spareSteps());
+                if (!breaches.isEmpty()) {
+                    out.addAll(breaches);
+                }
             }
         }));
     }

@@ -8,6 +8,9 @@ import io.revtree.protovalidate.samples.ParcelProtos.Parcel;
 import io.revtree.protovalidate.samples.PlantProtos.Plant;
 import io.revtree.spi.NodeRules;
 import io.revtree.spi.RuleCompiler;
+import io.revtree.trees.estate.Port;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -51,5 +54,18 @@ class CompilationTest {
     void aTypeWithoutRulesIsNeverChecked() {
         assertThat(compile(Parcel.getDefaultInstance(), "values.parcel.Parcel.labels"))
                 .containsOnlyKeys("values.parcel.Parcel");
+    }
+
+    @Test
+    void aStringWithoutRulesHidesNoOtherFieldAndMustBeUtf8() {
+        NodeRules port =
+                Objects.requireNonNull(compile(Port.getDefaultInstance()).get("estate.Port"));
+        String note = "4a0161";
+        String speed = "2865";
+
+        assertThat(List.of(note, note + speed, speed + note, speed + "4a01ff", "4a0261"))
+                .flatMap(hex -> port.check(HexFormat.of().parseHex(hex), field -> 0))
+                .map(NodeRules.Breach::rule)
+                .containsExactly("uint32.lte", "uint32.lte", "encoding", "encoding");
     }
 }

@@ -36,6 +36,7 @@ import io.revtree.trees.estate.Optics;
 import io.revtree.trees.estate.Port;
 import io.revtree.trees.estate.Quota;
 import io.revtree.trees.estate.Shaping;
+import io.revtree.trees.estate.Site;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -363,5 +364,22 @@ class ReferencesTest {
                     .isInstanceOf(InvalidSchemaException.class)
                     .hasMessageContaining("estate.Estate.fallback: unique holds among the children of a container");
         }
+    }
+
+    @Test
+    void aLargeImportIsCheckedToItsEnd() {
+        Site.Builder site = Site.newBuilder().setName("c");
+        for (int i = 1000; i < 6000; i++) {
+            site.addPorts(port("p" + i).setAddress("a" + i).setProfile("guest"));
+        }
+        site.addPorts(port("q").setAddress("a1000").setProfile("lab").setSpeed(101));
+
+        assertThat(refusal(() -> root.add("/sites", site.build())))
+                .map(each -> each.path() + " " + each.rule())
+                .containsExactly(
+                        "/sites/c/ports/p1000 unique",
+                        "/sites/c/ports/q uint32.lte",
+                        "/sites/c/ports/q refers_to",
+                        "/sites/c/ports/q unique");
     }
 }

@@ -6,7 +6,6 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,8 +64,8 @@ final class ContainerPath {
 
     private @Nullable Location descend(Location start) {
         Location at = start;
-        for (Iterator<String> segments = down.iterator(); at != null && segments.hasNext(); ) {
-            at = step(at, segments.next());
+        for (int i = 0; at != null && i < down.size(); i++) {
+            at = step(at, down.get(i));
         }
         ChildField container = at == null ? null : at.container();
         return container != null && container.form() == ChildField.Form.KEYED ? at : null;

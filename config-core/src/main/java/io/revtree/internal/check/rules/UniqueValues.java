@@ -64,7 +64,7 @@ final class UniqueValues {
     /** Checks the values in the later state of a node, unless they are those of the earlier one. */
     void check(NodePair pair, TypedTree state, Consumer<Finding> out) {
         Node node = pair.after();
-        if (node == null || fields.areKept(pair)) {
+        if (node == null || index.excludesTwins(state.tree()) || fields.areKept(pair)) {
             return;
         }
         LazyPath member = pair.place().member();

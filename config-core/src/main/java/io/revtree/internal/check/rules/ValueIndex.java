@@ -14,8 +14,11 @@ import io.revtree.internal.util.collection.PersistentSortedMap;
 import io.revtree.internal.util.collection.SipHash;
 import io.revtree.internal.util.memory.WorkMemory;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -37,7 +40,7 @@ final class ValueIndex {
     private static final int STATES_MAX = 12;
 
     /** The heap for an entry with its place. */
-    private static final int ENTRY_BYTES = 140;
+    private static final int ENTRY_BYTES = 150;
 
     /** The term under which a value is found, such as the path of its target. */
     @FunctionalInterface
@@ -97,6 +100,12 @@ final class ValueIndex {
         } catch (CorruptObjectException collected) { // the earlier tree may have been pruned
             return kept(wanted.line(), build(tree));
         }
+    }
+
+    /** Returns whether it is known already that no two nodes of a tree have the same term. */
+    boolean excludesTwins(Tree tree) {
+        State known = newest;
+        return known != null && !known.mayHaveTwins && known.describes(tree);
     }
 
     /** Keeps an index that is in use up with a change, so that no later commit pays for this one. */
@@ -179,6 +188,7 @@ final class ValueIndex {
         private State changed(Tree next, Consumer<Consumer<NodePair>> changes) {
             Editor editor = new Editor(this);
             changes.accept(editor);
+            editor.insertAdded();
             return new State(next, editor.entries, editor.mayHaveTwins);
         }
     }
@@ -186,6 +196,10 @@ final class ValueIndex {
     /** Applies changes of nodes to a copy of some entries. */
     private final class Editor implements Consumer<NodePair> {
 
+        /** A power of two, so that a position in the list fits into the low bits of a hash. */
+        private static final int ADDED_MAX = 1 << 17;
+
+        private final List<Entry> added = new ArrayList<>();
         private final EditOwner owner = new EditOwner();
         private final WorkMemory.Tally memory = new WorkMemory.Tally();
         private PersistentSortedMap<Entry, Boolean> entries;
@@ -206,11 +220,28 @@ final class ValueIndex {
 
         private void add(Entry entry) {
             memory.add(ENTRY_BYTES);
-            if (!mayHaveTwins) {
-                var from = entries.ascendingFrom(new Entry(entry.hash, first));
-                mayHaveTwins = from.hasNext() && from.next().getKey().hash == entry.hash;
+            added.add(entry);
+            if (added.size() == ADDED_MAX) {
+                insertAdded();
             }
-            entries = entries.put(entry, true, owner);
+        }
+
+        /** Inserts entries in the order of their hashes, since each would otherwise miss the processor's caches several times. */
+        void insertAdded() {
+            long[] order = new long[added.size()];
+            Arrays.setAll(order, i -> (added.get(i).hash & -ADDED_MAX) | i);
+            Arrays.sort(order);
+            // Copies lie in memory in their new order, and a short loop fetches many at once.
+            Entry[] sorted = new Entry[order.length];
+            for (int i = 0; i < sorted.length; i++) {
+                Entry entry = added.get((int) order[i] & (ADDED_MAX - 1));
+                sorted[i] = new Entry(entry.hash, entry.place);
+            }
+            for (Entry entry : sorted) {
+                mayHaveTwins = mayHaveTwins || entries.hasHead(entry.hash);
+                entries = entries.put(entry, true, owner);
+            }
+            added.clear();
         }
 
         private void each(LazyPath place, @Nullable Node node, Consumer<Entry> action) {

@@ -1,10 +1,12 @@
 package io.revtree.internal.tree.node;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.WireFormat;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.wire.Fields;
 import io.revtree.internal.proto.wire.MessageShape;
+import io.revtree.internal.proto.wire.WireCursor;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
@@ -14,6 +16,7 @@ import io.revtree.store.BlobId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.SoftReference;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +118,17 @@ public final class Node implements LeafValue<Node> {
     /** Returns whether an update can replace the own fields as a whole, because the program reads all of them. */
     boolean isReplacedByUpdate() {
         return Fields.isReplaced(codec.type().shape(), codec.shape(), bytes, ownFrom, ownTo);
+    }
+
+    /** Returns the value of a single string among the own fields, without parsing the others; null if it is absent. */
+    public @Nullable String text(int number) {
+        String text = null;
+        for (WireCursor field = new WireCursor(bytes, ownFrom, ownTo); field.next(); ) {
+            if (field.number() == number && field.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                text = new String(bytes, field.from(), field.end() - field.from(), StandardCharsets.UTF_8);
+            }
+        }
+        return text;
     }
 
     public int ownBytes() {

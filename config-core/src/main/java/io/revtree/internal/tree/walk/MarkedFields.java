@@ -76,12 +76,36 @@ public final class MarkedFields {
 
     /** Returns the values in the own fields of a node; none for null. */
     public List<Value> in(@Nullable Node node) {
-        if (node == null || !canBeIn(node.type())) {
+        if (node == null || names.isEmpty()) {
             return List.of();
         }
         List<Value> values = new ArrayList<>(2);
-        addAll(node.message(), FieldPath.NODE, 0, values);
+        for (FieldDescriptor field : searched(node.type().descriptor())) {
+            if (isOwn(node.type(), field) && !addText(node, field, values)) {
+                values.clear();
+                addAll(node.message(), FieldPath.NODE, 0, values);
+                break;
+            }
+        }
         return values;
+    }
+
+    /**
+     * Adds the value of a single string from the encoded fields, so that an import does not parse and keep a message for each node.
+     * Returns false if the field needs the message.
+     */
+    private static boolean addText(Node node, FieldDescriptor field, List<Value> values) {
+        if (field.getType() != FieldDescriptor.Type.STRING
+                || field.isRepeated()
+                || field.getRealContainingOneof() != null
+                || isInAny(field)) {
+            return false;
+        }
+        String text = node.text(field.getNumber());
+        if (text != null && (!text.isEmpty() || field.hasPresence())) {
+            values.add(new Value(new FieldPath(List.of(new FieldPath.Name(field.getName()))), field, text));
+        }
+        return true;
     }
 
     /** Returns whether a change leaves all values of the node as they are; false in doubt. */

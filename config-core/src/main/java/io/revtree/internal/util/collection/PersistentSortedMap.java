@@ -185,6 +185,21 @@ public final class PersistentSortedMap<K extends Comparable<K>, V> {
         return found < 0 ? null : (V) node.slots[found];
     }
 
+    /** Returns whether any key has a number as its {@linkplain #empty head}. */
+    public boolean hasHead(long number) {
+        return root != null && hasHead(root, number);
+    }
+
+    private static boolean hasHead(Node node, long number) {
+        for (int i = 0; i < node.count && node.heads[i] <= number; i++) {
+            boolean canHaveIt = i + 1 == node.count || node.heads[i + 1] >= number;
+            if (canHaveIt && (node.level == 0 ? node.heads[i] == number : hasHead(node.below(i), number))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the map with another value for a key. */
     public PersistentSortedMap<K, V> put(K key, V value) {
         return put(key, value, null);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -51,6 +52,18 @@ class PersistentSortedMapTest {
             assertThat(entries(maps.get(i).ascendingFrom(from)))
                     .isEqualTo(List.copyOf(models.get(i).tailMap(from).entrySet()));
         }
+    }
+
+    @Property(tries = 30)
+    void aHeadIsFoundIfAnyKeyHasIt(@ForAll long seed, @ForAll @IntRange(max = 3) int shift) {
+        PersistentSortedMap<Integer, Integer> map =
+                changed(PersistentSortedMap.empty(key -> key >> shift), new Random(seed), 3_000, 1_000);
+
+        assertThat(IntStream.range(-1, 1_001).filter(map::hasHead).boxed().toList())
+                .isEqualTo(entries(map.ascending()).stream()
+                        .map(entry -> entry.getKey() >> shift)
+                        .distinct()
+                        .toList());
     }
 
     @Property(tries = 200)
