@@ -23,6 +23,7 @@ import io.revtree.internal.commit.write.TransactionConditions;
 import io.revtree.internal.commit.write.TransactionMoves;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
+import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.ReadHooks;
@@ -36,8 +37,10 @@ import io.revtree.internal.tree.walk.UnfitValues;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -94,6 +97,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** True if this transaction belongs to a preview, and must not be committed. */
     private boolean forPreview;
+
+    /** The filter of a copy that only rehearses edits, which no hook sees; null in a real transaction. */
+    private @Nullable FieldFilter rehearsal;
 
     /** Makes the edits anew on a head that they conflict with, or returns null; null if a conflict is final. */
     private @Nullable Function<BranchHead, @Nullable Tree> repetition;
@@ -180,7 +186,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 ? new Worktree(
                         branch.hooks(),
                         id,
-                        () -> repository.sealer(base().commit().schema(), sealing),
+                        () -> rehearsal != null
+                                ? rehearsal
+                                : repository.sealer(base().commit().schema(), sealing),
                         base.tree())
                 : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
         this.joined = outer != null;
@@ -297,6 +305,30 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /** See {@link Bridge#forbid}. */
     void forbid(Predicate<ConfigChange> changes) {
         conditions.forbid(changes);
+    }
+
+    /** See {@link Bridge#editEach}. */
+    <T> void editEach(Collection<T> items, BiConsumer<T, ConfigTransaction> edit) {
+        FieldFilter filter = items.size() < 2 ? null : worktree.filter();
+        Iterable<T> all = filter == null
+                ? items
+                : filter.ahead(items, (rest, through) -> {
+                    try (ConfigTransaction copy = new ConfigTransaction(
+                                    repository,
+                                    branch,
+                                    new Base(base().commit(), edited()),
+                                    place,
+                                    id(),
+                                    sealing,
+                                    null,
+                                    false)
+                            .forPreview()) {
+                        copy.rehearsal = through;
+                        copy.guard = guard;
+                        rest.forEach(item -> edit.accept(item, copy));
+                    }
+                });
+        all.forEach(item -> edit.accept(item, this));
     }
 
     /** See {@link Bridge#recall}. */
@@ -726,7 +758,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     @Override
     @Nullable
     ReadHooks readHooks() {
-        return branch.hooks().readHooks();
+        return rehearsal != null ? null : branch.hooks().readHooks();
     }
 
     @Override
@@ -757,7 +789,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     void make(EditDescription description, UnaryOperator<Tree> edit) {
         Base began = base();
         repository.reading(began.commit(), () -> {
-            if (branch.hooks().currentWorktree() == worktree) {
+            if (rehearsal != null) {
+                worktree.editInPlace(edit);
+            } else if (branch.hooks().currentWorktree() == worktree) {
                 worktree.editByHook(edit);
             } else {
                 worktree.edit(edit, guard);

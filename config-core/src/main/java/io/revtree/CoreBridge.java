@@ -11,8 +11,10 @@ import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -109,5 +111,11 @@ final class CoreBridge implements Bridge {
     @Override
     public void forbid(ConfigTransaction transaction, Predicate<ConfigChange> changes) {
         transaction.forbid(changes);
+    }
+
+    @Override
+    public <T> void editEach(
+            ConfigTransaction transaction, Collection<T> items, BiConsumer<T, ConfigTransaction> edit) {
+        transaction.editEach(items, edit);
     }
 }

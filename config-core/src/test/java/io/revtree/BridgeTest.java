@@ -36,6 +36,7 @@ class BridgeTest {
             "PagedList",
             "WorkMemory",
             "Retries",
+            "SecretProgress",
             "SystemCalls");
 
     /** The records of a workflow, for the one module that runs it. */

@@ -33,6 +33,7 @@ public class SealedImports extends SideBySide {
 
     private static final int TURNS = 40;
     private static final int TURN_COMMITS = 100;
+    private static final double BUSY_CORES = 0.75 * Runtime.getRuntime().availableProcessors();
 
     @Param(FreshStore.MEMORY)
     public String store = FreshStore.MEMORY;
@@ -49,11 +50,15 @@ public class SealedImports extends SideBySide {
         public double plainImportMillis;
         public double importMillis;
 
+        /** Processor time of the process per wall time, during that import. */
+        public double importCores;
+
         /** An import of what a read returned, as from an export. */
         public double sealedImportMillis;
 
         public double revealMillis;
         public double rekeyMillis;
+        public double rekeyCores;
 
         /** The slowest of the commits that another root makes meanwhile, ten in a second, as another process would. */
         public double longestWaitMillis;
@@ -72,9 +77,11 @@ public class SealedImports extends SideBySide {
         return Stream.of(
                 new Goal(name + "import without secrets", "ms", true, Double.NaN, counter.apply("plainImportMillis")),
                 new Goal(name + "import of plain values", "ms", true, Double.NaN, counter.apply("importMillis")),
+                new Goal(name + "cores of that import", "times", false, BUSY_CORES, counter.apply("importCores")),
                 new Goal(name + "import of sealed texts", "ms", true, Double.NaN, counter.apply("sealedImportMillis")),
                 new Goal(name + "revealing all", "ms", true, Double.NaN, counter.apply("revealMillis")),
                 new Goal(name + "new key", "ms", true, Double.NaN, counter.apply("rekeyMillis")),
+                new Goal(name + "cores for the new key", "times", false, BUSY_CORES, counter.apply("rekeyCores")),
                 new Goal(name + "longest wait meanwhile", "ms", true, Double.NaN, counter.apply("longestWaitMillis")),
                 new Goal(name + "commits beside a secret", "times", false, Double.NaN, counter.apply("besideRatio")),
                 new Goal(name + "commits of a secret", "times", false, Double.NaN, counter.apply("secretRatio")));
@@ -96,7 +103,7 @@ public class SealedImports extends SideBySide {
 
             Depot depot = depot(children);
             results.plainImportMillis = millis(() -> plain.put("/", depot));
-            results.importMillis = millis(() -> sealed.put("/", depot));
+            results.importMillis = millis(() -> results.importCores = cores(() -> sealed.put("/", depot)));
             Depot exported = sealed.get("/", -1, Depot.class);
             results.sealedImportMillis = millis(() -> copy.put("/", exported));
             for (int round = 0; round < 2; round++) {
@@ -109,8 +116,8 @@ public class SealedImports extends SideBySide {
                     .keyring(newer)
                     .load()) {
                 results.revealMillis = millis(() -> holder.head().revealed().list("/lines"));
-                CompletableFuture<Double> rekeying =
-                        CompletableFuture.supplyAsync(() -> millis(() -> holder.upgradeSchema("rekey")));
+                CompletableFuture<Double> rekeying = CompletableFuture.supplyAsync(
+                        () -> millis(() -> results.rekeyCores = cores(() -> holder.upgradeSchema("rekey"))));
                 results.longestWaitMillis = longestWait(sealed, rekeying);
                 results.rekeyMillis = rekeying.join();
             }
@@ -140,6 +147,17 @@ public class SealedImports extends SideBySide {
         Side side = new Side();
         side.time(1, work);
         return side.millis();
+    }
+
+    private static double cores(Runnable work) {
+        long before = processorMillis();
+        Side side = new Side();
+        side.time(1, work);
+        return (processorMillis() - before) / side.millis();
+    }
+
+    private static long processorMillis() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
     }
 
     private double longestWait(ConfigRoot root, Future<?> until) throws InterruptedException {

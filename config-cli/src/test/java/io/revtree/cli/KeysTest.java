@@ -176,4 +176,31 @@ class KeysTest {
         Keyring.generate(Path.of(key));
         revtree.run("rekey").fails(1, "has no key yet", "--seal-with");
     }
+
+    @Test
+    void commandsThatSealManySecretsShowTheirProgress() {
+        initWithSecret();
+        done("rm", "/devices/olt-1");
+        revtree.withConstantProgress();
+        List<String> devices = new ArrayList<>();
+        StringBuilder table = new StringBuilder("id,snmp_community\n");
+        for (int i = 0; i < 40; i++) {
+            devices.add("{\"id\": \"olt-" + i + "\", \"vlan\": 7, \"snmp_community\": \"first\"}");
+            revtree.file("devices/olt-" + i + ".json", devices.get(i));
+            table.append("olt-").append(i).append(",second\n");
+        }
+
+        assertThat(List.of(
+                        done("import", folder.resolve("devices").toString(), "/devices"),
+                        done(
+                                "import",
+                                revtree.file("all.json", devices.toString()).toString(),
+                                "/devices"),
+                        done("import", revtree.file("all.csv", table.toString()).toString(), "/devices"),
+                        done("set", "/devices/*", "--where", "vlan=7", "snmp_community=third"),
+                        done("rekey", "--key-file", key)))
+                .allSatisfy(result -> assertThat(result.err()).contains("revtree: 40 secrets sealed\n"));
+        assertThat(done("get", "/devices/olt-9", "--reveal", "--key-file", key).out())
+                .contains("third");
+    }
 }

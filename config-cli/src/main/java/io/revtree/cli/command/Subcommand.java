@@ -2,7 +2,9 @@ package io.revtree.cli.command;
 
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Pager;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.internal.util.thread.SecretProgress;
 import java.io.OutputStream;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,7 @@ public abstract class Subcommand implements Callable<Integer> {
     private void print(OutputStream stream) {
         Output out = new Output(stream, program.style());
         try {
-            run(out);
+            SecretProgress.run(new ProgressPrinter<String>(terminal(), line -> line), () -> run(out));
             out.flush();
         } catch (Output.NotWrittenException e) {
             if (landed == null) {

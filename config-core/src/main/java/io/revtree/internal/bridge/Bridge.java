@@ -32,10 +32,12 @@ import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.lang.reflect.Constructor;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -195,4 +197,10 @@ public interface Bridge {
      * required container, this lets an edit of many nodes land while others write among them.
      */
     void forbid(ConfigTransaction transaction, Predicate<ConfigChange> changes);
+
+    /**
+     * Makes an edit for each item, in their order. If they have many secrets, all cores seal these: the edits are then rehearsed in a copy
+     * of the transaction first, and must have no other effect there.
+     */
+    <T> void editEach(ConfigTransaction transaction, Collection<T> items, BiConsumer<T, ConfigTransaction> edit);
 }

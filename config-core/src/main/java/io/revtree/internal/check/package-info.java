@@ -13,7 +13,8 @@
  *
  * <p><b>Secret.</b> {@code EditSealer} encrypts the secrets in each edit. It finds the secrets of a node with {@code SecretScan}, and
  * records the sealed texts in the commit's {@code Sealing} object. {@code SecretCheck} makes the final check of the secrets in each commit,
- * and {@code Revealer} decrypts secrets for reads. The module {@code config-secrets} has only the cryptography.
+ * and {@code Revealer} decrypts secrets for reads. {@code CipherAhead} spreads the work on many secrets over all cores. The module
+ * {@code config-secrets} has only the cryptography.
  */
 @NullMarked
 package io.revtree.internal.check;

@@ -20,6 +20,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.value.Assignments;
 import io.revtree.service.value.ValueFilter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -38,6 +39,9 @@ final class BulkRun implements Consumer<ConfigTransaction> {
 
     /** The heap for a selected node besides its fields: its path, its edit and its place in a container. */
     private static final int HEAP_PER_NODE_BYTES = 400;
+
+    /** An update that waits for others, so that their secrets are sealed together. */
+    private record NodeUpdate(Edit.Update edit, Message node) {}
 
     private final Write.Bulk request;
     private final SnapshotState head;
@@ -84,6 +88,9 @@ final class BulkRun implements Consumer<ConfigTransaction> {
         WorkMemory.Tally memory = new WorkMemory.Tally();
         // Backwards, so that a child goes before its parent, and no removal moves a selected child of a list.
         Deque<String> removals = new ArrayDeque<>();
+        List<NodeUpdate> updates = new ArrayList<>();
+        long waitingBytes = 0;
+        long waitingBytesMax = head.snapshot.schema().sealingKey() == null ? 0 : WorkMemory.FREE_BYTES;
         selected = 0;
         try (Stream<FoundNode> nodes = transaction.find(pattern)) {
             long searched = 0;
@@ -95,13 +102,19 @@ final class BulkRun implements Consumer<ConfigTransaction> {
                     selected++;
                     memory.add(HEAP_PER_NODE_BYTES);
                     if (editOf(node) instanceof Edit.Update update) {
-                        memory.add(WorkMemory.ofMessage(update(update, node.message(), transaction)));
+                        updates.add(new NodeUpdate(update, node.message()));
+                        waitingBytes += WorkMemory.ofMessage(node.message().getSerializedSize());
                     } else {
                         removals.push(node.path());
                     }
                 }
+                if (waitingBytes > waitingBytesMax) {
+                    updateAll(updates, transaction, memory);
+                    waitingBytes = 0;
+                }
             }
         }
+        updateAll(updates, transaction, memory);
         if (selected == 0) {
             throw Write.Bulk.noMatch(pattern, isPartial);
         }
@@ -120,10 +133,20 @@ final class BulkRun implements Consumer<ConfigTransaction> {
         return edits.computeIfAbsent(node.path(), request::at);
     }
 
+    /** Makes the waiting updates, and empties their list. */
+    private void updateAll(List<NodeUpdate> updates, ConfigTransaction transaction, WorkMemory.Tally memory) {
+        Bridge.CORE.editEach(transaction, updates, (each, target) -> {
+            boolean isReal = target == transaction;
+            int bytes = update(each.edit(), each.node(), target, isReal ? positions : new PositionGuard());
+            memory.add(isReal ? WorkMemory.ofMessage(bytes) : 0);
+        });
+        updates.clear();
+    }
+
     /** Updates one node, and returns a bound for its new size. */
-    private int update(Edit.Update edit, Message node, ConfigTransaction transaction) {
+    private int update(Edit.Update edit, Message node, ConfigTransaction transaction, PositionGuard guard) {
         try {
-            Patching patching = new Patching(transaction, edit, head::schemaOf, head.codec, positions);
+            Patching patching = new Patching(transaction, edit, head::schemaOf, head.codec, guard);
             patching.apply(() -> node);
             return node.getSerializedSize() + patching.writtenBytes();
         } catch (RequestException e) {

@@ -7,6 +7,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Region;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.Edit;
@@ -61,7 +62,10 @@ final class EditRun implements Consumer<ConfigTransaction> {
         if (request.base() == null) {
             request.edits().forEach(edit -> requireReplaced(edit, transaction));
         }
-        request.edits().forEach(edit -> apply(edit, transaction));
+        Bridge.CORE.editEach(
+                transaction,
+                request.edits(),
+                (edit, target) -> apply(edit, target, target == transaction ? positions : new PositionGuard()));
     }
 
     /**
@@ -75,7 +79,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         }
     }
 
-    private void apply(Edit edit, ConfigTransaction transaction) {
+    private void apply(Edit edit, ConfigTransaction transaction, PositionGuard guard) {
         if (edit instanceof Edit.Put put) {
             if (put.isWhole() || !transaction.exists(put.path())) {
                 transaction.put(put.path(), put.value());
@@ -87,7 +91,7 @@ final class EditRun implements Consumer<ConfigTransaction> {
         } else if (edit instanceof Edit.Add add) {
             add(add, transaction);
         } else if (edit instanceof Edit.Update update) {
-            new Patching(transaction, update, schemaOf, codec, positions).apply(() -> transaction.get(update.path()));
+            new Patching(transaction, update, schemaOf, codec, guard).apply(() -> transaction.get(update.path()));
         } else if (edit instanceof Edit.Move move) {
             transaction.move(move.path(), move.newPath());
         } else {
@@ -128,11 +132,11 @@ final class EditRun implements Consumer<ConfigTransaction> {
             }
         }
         Set<String> existing = Set.copyOf(present);
-        wanted.forEach((key, child) -> {
-            if (existing.contains(key) || visible.extent(head, path) != Region.Extent.ALL) {
-                transaction.put(container.with(key).toString(), child);
+        Bridge.CORE.editEach(transaction, wanted.entrySet(), (child, target) -> {
+            if (existing.contains(child.getKey()) || visible.extent(head, path) != Region.Extent.ALL) {
+                target.put(container.with(child.getKey()).toString(), child.getValue());
             } else {
-                transaction.add(path, child);
+                target.add(path, child.getValue());
             }
         });
     }

@@ -3,7 +3,7 @@ package io.revtree.internal.check.gate;
 import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.check.rules.TreeRules;
 import io.revtree.internal.check.rules.TypedTree;
-import io.revtree.internal.check.secrets.SecretRules;
+import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The rules of the schemas that the commits of an open tree link, as the first check at the gate. They are Revtree's
  * own code, so the time limit of a program's checks does not apply. Thread-safe.
  */
-public final class RuleBook implements SecretRules {
+public final class RuleBook implements TreeSecrets.Rules {
 
     private static final int SCHEMAS_MAX = 16;
 

@@ -41,6 +41,7 @@ public final class SecretCheck {
 
     private final TreeSecrets secrets;
     private final Sealing sealing;
+    private final EditSealer sealer;
     private final Leniency leniency;
     private final List<Violation> violations = new ArrayList<>(0);
     private boolean changesKey;
@@ -51,6 +52,7 @@ public final class SecretCheck {
     public SecretCheck(TreeSecrets secrets, Sealing sealing, Leniency leniency) {
         this.secrets = secrets;
         this.sealing = sealing;
+        this.sealer = new EditSealer(secrets, sealing);
         this.leniency = leniency;
     }
 
@@ -73,7 +75,8 @@ public final class SecretCheck {
         if (!sealing.admitsRetiredKeys()) { // nothing stops a commit that takes another one back
             UnquotedSecrets.refuseNew(secrets, replaced, sealing.sources(), leniency != Leniency.NONE);
         }
-        Tree sealed = TreeSecrets.withFields(after, replaced, (pair, own) -> admitted(idBefore, pair, own));
+        Tree sealed = TreeSecrets.withFields(
+                after, sealer.nodesAhead(replaced, this::needsNewKey), (pair, own) -> admitted(idBefore, pair, own));
         return new Result(sealed, violations);
     }
 
@@ -88,7 +91,6 @@ public final class SecretCheck {
     }
 
     private byte[] admitted(BlobId schemaBefore, NodePair pair, byte[] given) {
-        EditSealer sealer = new EditSealer(secrets, sealing);
         // An old violation does not stop the marking of its field.
         Map<LazyPath, Set<List<Object>>> broken = new HashMap<>(0);
         byte[] own = sealer.sealPlain(

@@ -142,8 +142,8 @@ public final class Worktree {
         }
     }
 
-    /** Makes an edit in place, because nobody sees the tree between such edits. */
-    private void editInPlace(UnaryOperator<Tree> edit) {
+    /** Makes an edit without hooks. It is made in place, because nobody sees the tree between such edits. */
+    public void editInPlace(UnaryOperator<Tree> edit) {
         EditOwner editor = owner;
         if (editor == null) {
             editor = new EditOwner();

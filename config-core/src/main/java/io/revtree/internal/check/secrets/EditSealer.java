@@ -6,13 +6,16 @@ import io.revtree.FieldPath;
 import io.revtree.SealedText;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.FieldFilter;
+import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
+import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.spi.NodeRules;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,16 +23,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Seals the plain secrets in the edits of one commit, before they enter the tree. So hooks, conflicts, previews and
  * reads of a transaction need no mask. Thread-safe.
  */
 public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldFilter {
+
+    /** The size of the shortest sealed texts. */
+    private static final int TEXT_BYTES = 90;
 
     private record Sealed(SecretValue plain, ByteString text) {}
 
@@ -47,10 +57,55 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
         return sealPlain(place, stored, own);
     }
 
+    @Override
+    public <T> Iterable<T> ahead(Collection<T> items, BiConsumer<Stream<T>, FieldFilter> rehearsal) {
+        return sealing.ahead().over(items, (rest, tasks) -> rehearsal.accept(rest, rehearsing(tasks)));
+    }
+
+    /** Returns the filter of a rehearsal. Not even its tree gets a plain secret. */
+    private FieldFilter rehearsing(Executor tasks) {
+        WorkMemory.Tally memory = new WorkMemory.Tally();
+        return (root, path, stored, given) -> {
+            memory.add(4L * given.length);
+            LazyPath place = LazyPath.of(root, path);
+            byte[] own = secrets.replaced(place, given, EditSealer::trimmed);
+            prepare(place, stored, own, value -> false, tasks);
+            return secrets.replaced(place, own, SecretBook::hidden);
+        };
+    }
+
+    /** Returns the nodes for a loop that seals their plain values, and seals the selected texts again. */
+    public Iterable<NodePair> nodesAhead(List<NodePair> nodes, Predicate<SecretValue> isSelected) {
+        return sealing.ahead()
+                .over(
+                        nodes,
+                        (rest, tasks) -> rest.forEach(pair -> {
+                            Node node = pair.after();
+                            if (node != null) {
+                                prepare(pair.place(), pair.ownBefore(), node.own(), isSelected, tasks);
+                            }
+                        }));
+    }
+
+    /** Names a task for each plain value and each selected text in own fields. */
+    private void prepare(LazyPath place, byte[] stored, byte[] own, Predicate<SecretValue> isSelected, Executor tasks) {
+        Map<FieldPath, SecretValue> replaced = new HashMap<>();
+        secrets.in(place, stored).forEach(old -> replaced.put(old.field(), old));
+        for (SecretValue value : secrets.in(place, own)) {
+            if (!value.isSealed()) {
+                tasks.execute(() -> sealing.prepare(secrets, value, replaced.get(value.field())));
+            } else if (isSelected.test(value)) {
+                tasks.execute(() -> sealing.prepareAgain(secrets, value, value));
+            }
+        }
+    }
+
     /** Returns the later of two hashed trees without the plain values that it has brought from history. */
     public Tree sealBrought(Tree before, Tree after) {
         return TreeSecrets.withFields(
-                after, secrets.changes(before, after), (pair, own) -> sealPlain(pair.place(), pair.ownBefore(), own));
+                after,
+                nodesAhead(secrets.changes(before, after), value -> false),
+                (pair, own) -> sealPlain(pair.place(), pair.ownBefore(), own));
     }
 
     byte[] sealPlain(LazyPath place, byte[] stored, byte[] own) {
@@ -80,6 +135,9 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
                 values.stream().filter(value -> !value.isSealed()).toList();
         if (plain.isEmpty()) {
             return own;
+        }
+        if (plain.size() >= CipherAhead.MANY) {
+            sealing.ahead().run(tasks -> prepare(place, stored, own, value -> false, tasks));
         }
         Map<ByteString, Deque<ByteString>> equal = replacedTexts(place, stored, values, plain);
         Map<List<String>, Sealed> texts = new LinkedHashMap<>();
@@ -155,6 +213,9 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
 
     /** Returns own fields in which the texts that a predicate selects have the key of the schema, as far as they can be revealed. */
     public byte[] sealAgain(LazyPath place, byte[] own, Predicate<SecretValue> isSelected) {
+        if (own.length >= CipherAhead.MANY * TEXT_BYTES) {
+            sealing.ahead().run(tasks -> prepare(place, new byte[0], own, isSelected, tasks));
+        }
         return secrets.replaced(place, own, value -> {
             ByteString text = isSelected.test(value) ? sealing.sealAgain(secrets, value, value) : null;
             return text == null ? value.bytes() : text;
@@ -170,9 +231,18 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
         List<NodePair> changes = secrets.changes(before, after);
         Map<ByteString, SecretValue> origins = new HashMap<>();
         changes.forEach(pair -> secrets.in(pair.place(), pair.before()).forEach(old -> origins.put(old.bytes(), old)));
+        sealing.ahead()
+                .run(tasks -> changes.forEach(pair -> {
+                    for (SecretValue value : secrets.in(pair.place(), pair.after())) {
+                        SecretValue old = movedFrom(origins, value);
+                        if (old != null) {
+                            tasks.execute(() -> sealing.prepareAgain(secrets, old, value));
+                        }
+                    }
+                }));
         return secrets.replaced(after, changes, value -> {
-            SecretValue old = origins.get(value.bytes());
-            if (old == null || !old.isSealed() || old.context().equals(value.context())) {
+            SecretValue old = movedFrom(origins, value);
+            if (old == null) {
                 return value.bytes();
             }
             ByteString text = sealing.sealAgain(secrets, old, value);
@@ -183,5 +253,11 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
             }
             return text;
         });
+    }
+
+    /** Returns a text at its earlier place; null if it has not moved. */
+    private static @Nullable SecretValue movedFrom(Map<ByteString, SecretValue> origins, SecretValue value) {
+        SecretValue old = origins.get(value.bytes());
+        return old == null || !old.isSealed() || old.context().equals(value.context()) ? null : old;
     }
 }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,12 +41,13 @@ public final class Sealing {
         final Map<ByteString, Made> byText = new HashMap<>();
 
         /** The texts that were made for a key, a place and a value, so that a new try on another head encrypts nothing. */
-        final Map<List<Object>, ByteString> byOrigin = new HashMap<>();
+        final Map<List<Object>, ByteString> byOrigin = new ConcurrentHashMap<>();
 
         /** The texts of retired keys that history has brought, by the texts that replace them. */
         final Map<ByteString, ByteString> renewed = new HashMap<>();
 
-        final Map<ByteString, ByteString> revealed = new HashMap<>();
+        final Map<ByteString, ByteString> revealed = new ConcurrentHashMap<>();
+        final CipherAhead ahead = new CipherAhead(() -> Math.max(byOrigin.size(), revealed.size()), "sealed");
         final Set<ByteString> writtenRetired = new HashSet<>();
         final Set<ByteString> recalled = new HashSet<>();
         final List<UnquotedSecrets.Source> sources = new ArrayList<>();
@@ -95,7 +97,11 @@ public final class Sealing {
         return admitsRetiredKeys;
     }
 
-    private Memory memory() {
+    CipherAhead ahead() {
+        return memory().ahead;
+    }
+
+    private synchronized Memory memory() {
         if (memory == null) {
             memory = new Memory();
         }
@@ -104,22 +110,52 @@ public final class Sealing {
 
     /** Returns a sealed text for a plain value. Only the same value at exactly the same place gets the same text. */
     synchronized ByteString seal(TreeSecrets secrets, SecretValue plain) {
-        // The value may be a part of a large array.
-        SecretValue kept = plain.holding(ByteString.copyFrom(plain.bytes().asReadOnlyByteBuffer()));
-        List<Object> origin = List.of(String.valueOf(secrets.keyId()), kept);
-        ByteString text = memory().byOrigin.get(origin);
-        if (text == null) {
-            text = secrets.sealed(kept);
-            memory().byOrigin.put(origin, text);
-        }
+        SecretValue kept = detached(plain);
+        ByteString text = encrypted(secrets, kept);
         memory().byText.put(text, new Made(kept, List.of()));
         return text;
     }
 
+    /** Copies a value, which may be a part of a large array. */
+    private static SecretValue detached(SecretValue plain) {
+        return plain.holding(ByteString.copyFrom(plain.bytes().asReadOnlyByteBuffer()));
+    }
+
+    private ByteString encrypted(TreeSecrets secrets, SecretValue plain) {
+        return memory().byOrigin
+                .computeIfAbsent(List.of(String.valueOf(secrets.keyId()), plain), origin -> secrets.sealed(plain));
+    }
+
+    /** Encrypts for a later {@link #seal}, unless the text that the value replaces turns out to have the same value. */
+    void prepare(TreeSecrets secrets, SecretValue plain, @Nullable SecretValue replaced) {
+        if (replaced == null
+                || replaced.state(secrets.keyId()) != SecretValue.State.VALID
+                || !plain.bytes().equals(reveal(replaced))) {
+            ByteString unused = encrypted(secrets, detached(plain));
+        }
+    }
+
+    /** Decrypts and encrypts for a later {@link #sealAgain}. */
+    void prepareAgain(TreeSecrets secrets, SecretValue old, SecretValue place) {
+        ByteString plain = revealFor(secrets, old);
+        if (plain != null) {
+            ByteString unused = encrypted(secrets, place.holding(plain));
+        }
+    }
+
+    /** Returns the value of a text if it may get the key of a schema; else null. */
+    private @Nullable ByteString revealFor(TreeSecrets secrets, SecretValue old) {
+        return made(old) != null || trusts(secrets) ? reveal(old) : null;
+    }
+
+    private synchronized @Nullable Made made(SecretValue sealed) {
+        return memory().byText.get(sealed.bytes());
+    }
+
     /** Returns a text for the value of another one, at another place or with another key; null if it cannot be revealed. */
     synchronized @Nullable ByteString sealAgain(TreeSecrets secrets, SecretValue old, SecretValue place) {
-        Made earlier = memory().byText.get(old.bytes());
-        ByteString plain = earlier != null || trusts(secrets) ? reveal(old) : null;
+        Made earlier = made(old);
+        ByteString plain = revealFor(secrets, old);
         if (plain == null) {
             return null;
         }
@@ -161,8 +197,9 @@ public final class Sealing {
     }
 
     /** Returns the value of a text that this commit has made for its place, or that the keys reveal; else null. */
-    synchronized @Nullable ByteString reveal(SecretValue sealed) {
-        Made made = memory().byText.get(sealed.bytes());
+    @Nullable
+    ByteString reveal(SecretValue sealed) {
+        Made made = made(sealed);
         Keyring keyring = keys.of(sealed);
         return made != null && made.plain().context().equals(sealed.context())
                 ? made.plain().bytes()
@@ -178,7 +215,7 @@ public final class Sealing {
 
     /** Returns the violations of the rules that the value of a text breaks; none if this commit has not made the text. */
     public synchronized List<Violation> violations(SecretValue sealed) {
-        Made made = memory().byText.get(sealed.bytes());
+        Made made = made(sealed);
         List<Violation> violations = new ArrayList<>(0);
         for (NodeRules.Breach breach : made == null ? List.<NodeRules.Breach>of() : made.breaches()) {
             violations.add(sealed.violation(breach.rule(), breach.message()));

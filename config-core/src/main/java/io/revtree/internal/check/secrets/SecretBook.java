@@ -28,11 +28,12 @@ public final class SecretBook {
 
     private final Function<BlobId, TreeSchema> schemas;
     private final Function<BlobId, TreeContext> contexts;
-    private final SecretRules rules;
+    private final TreeSecrets.Rules rules;
     private final Map<BlobId, TreeSecrets> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
 
     /** @param contexts returns types that have all of a schema that commits link, under its names */
-    public SecretBook(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts, SecretRules rules) {
+    public SecretBook(
+            Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts, TreeSecrets.Rules rules) {
         this.schemas = schemas;
         this.contexts = contexts;
         this.rules = rules;
@@ -96,7 +97,7 @@ public final class SecretBook {
         return node.type().parse(secrets.replaced(place, node.own(), SecretBook::hidden));
     }
 
-    private static ByteString hidden(SecretValue value) {
+    static ByteString hidden(SecretValue value) {
         return value.isSealed() ? value.bytes() : HIDDEN;
     }
 }

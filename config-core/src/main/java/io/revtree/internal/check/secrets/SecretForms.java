@@ -3,7 +3,9 @@ package io.revtree.internal.check.secrets;
 import com.google.protobuf.ByteString;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.tree.walk.LazyPath;
+import io.revtree.internal.tree.walk.NodePair;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +36,8 @@ final class SecretForms {
     /** Disjoint sets of the forms of one value: each form, with its context, leads to the next one on the way to the best. */
     private final Map<ByteString, SecretValue> better = new HashMap<>();
 
-    private final Map<ByteString, ByteString> identities = new HashMap<>();
+    private final Map<ByteString, ByteString> identities = new ConcurrentHashMap<>();
+    private final CipherAhead ahead = new CipherAhead(identities::size, "compared");
 
     /** @param history is asked at most once, and only if secrets are compared */
     SecretForms(TreeSecrets secrets, CommitKeys keys, Supplier<List<Resealing>> history) {
@@ -40,15 +46,26 @@ final class SecretForms {
         this.history = history;
     }
 
-    /** Returns the function that gives each outdated form a valid one, if one is known; first of all one that the head has. */
-    Function<SecretValue, ByteString> carrying(List<SecretValue> ofHead) {
+    /** Returns the function that gives each outdated form a valid one, if one is known; first of all one of the earlier nodes. */
+    Function<SecretValue, ByteString> carrying(List<NodePair> nodes) {
+        List<SecretValue> ofHead = new ArrayList<>();
+        nodes.forEach(pair -> ofHead.addAll(secrets.in(pair.place(), pair.before())));
         Set<ByteString> stored = ofHead.stream().map(SecretValue::withContext).collect(Collectors.toSet());
         Map<ByteString, List<SecretValue>> unread = ofHead.stream()
                 .filter(SecretValue::isSealed)
                 .collect(Collectors.groupingBy(SecretValue::context, HashMap::new, Collectors.toList()));
         Map<ByteString, Deque<ByteString>> texts = new HashMap<>();
+        Predicate<SecretValue> stays = value ->
+                isValid(value) || value.kind() == SecretValue.Kind.UNREADABLE || stored.contains(value.withContext());
+        Set<ByteString> contexts = new HashSet<>();
+        revealAhead(in(nodes).filter(stays.negate()).<SecretValue>mapMulti((value, compared) -> {
+            compared.accept(value);
+            if (contexts.add(value.context())) {
+                unread.getOrDefault(value.context(), List.of()).forEach(compared);
+            }
+        }));
         return value -> {
-            if (isValid(value) || value.kind() == SecretValue.Kind.UNREADABLE || stored.contains(value.withContext())) {
+            if (stays.test(value)) {
                 return value.bytes();
             }
             for (SecretValue each :
@@ -61,12 +78,27 @@ final class SecretForms {
         };
     }
 
+    /** Returns the secrets in the later nodes of some pairs. */
+    Stream<SecretValue> in(List<NodePair> nodes) {
+        return nodes.stream().flatMap(pair -> secrets.in(pair.place(), pair.after()).stream());
+    }
+
+    /** Decrypts for later calls of {@link #identity}. */
+    void revealAhead(Stream<SecretValue> values) {
+        if (keys.keyring() != null) {
+            ahead.run(tasks -> values.map(this::best).forEach(best -> tasks.execute(() -> identityOfBest(best))));
+        }
+    }
+
     /** Returns a key that is equal for secrets that have one context, and are known to have one value. */
     ByteString identity(SecretValue value) {
-        SecretValue best = best(value);
+        return identityOfBest(best(value));
+    }
+
+    private ByteString identityOfBest(SecretValue best) {
         return identities.computeIfAbsent(best.withContext(), same -> {
-            ByteString plain = best.revealed(keys.of(value));
-            return plain == null ? same : value.holding(plain).withContext();
+            ByteString plain = best.revealed(keys.of(best));
+            return plain == null ? same : best.holding(plain).withContext();
         });
     }
 
@@ -84,7 +116,7 @@ final class SecretForms {
             resealings = history.get();
         }
         LazyPath node = TreeSecrets.withoutPositions(value.place());
-        if (searched.add(node)) {
+        if (!searched.contains(node)) {
             for (Resealing each : resealings) {
                 try {
                     each.forEachAt(node, this::link);
@@ -92,6 +124,7 @@ final class SecretForms {
                     // The commit was pruned meanwhile, or is damaged. Its forms count as different values.
                 }
             }
+            searched.add(node);
         }
         return value.holding(last(value).bytes());
     }

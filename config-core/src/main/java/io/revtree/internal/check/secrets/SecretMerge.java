@@ -44,11 +44,7 @@ public record SecretMerge(
         }
         Tree sealed = brought.hash();
         List<NodePair> changes = secrets.changes(head, sealed);
-        List<SecretValue> ofHead = new ArrayList<>();
-        for (NodePair pair : changes) {
-            ofHead.addAll(secrets.in(pair.place(), pair.before()));
-        }
-        return secrets.replaced(sealed, changes, new SecretForms(secrets, keys, history).carrying(ofHead));
+        return secrets.replaced(sealed, changes, new SecretForms(secrets, keys, history).carrying(changes));
     }
 
     /** Returns the own fields of the later node of a pair, carried in the same way. The earlier node is that of the head. */
@@ -56,10 +52,7 @@ public record SecretMerge(
         byte[] own = Objects.requireNonNull(pair.after()).own();
         return secrets == null
                 ? own
-                : secrets.replaced(
-                        pair.place(),
-                        own,
-                        new SecretForms(secrets, keys, history).carrying(secrets.in(pair.place(), pair.before())));
+                : secrets.replaced(pair.place(), own, new SecretForms(secrets, keys, history).carrying(List.of(pair)));
     }
 
     /** Merges as {@link ThreeWayMerge#of(Tree, Tree, Tree, MergeSettings)} does. */
@@ -128,6 +121,7 @@ public record SecretMerge(
         }
 
         void learn(List<NodePair> side) {
+            forms.revealAhead(forms.in(side));
             Function<SecretValue, Identity> identities = identities();
             for (NodePair node : side) {
                 for (SecretValue value : secrets.in(node.place(), node.after())) {

@@ -33,10 +33,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TreeSecrets {
 
+    /** The rules on values, which must judge a secret while it is still plain. */
+    @FunctionalInterface
+    public interface Rules {
+
+        /** Returns the rules of a schema that own fields break at a place; none if it has no rules. */
+        List<NodeRules.Breach> breaches(BlobId schema, LazyPath place, byte[] own);
+    }
+
     private final BlobId id;
     private final TreeSchema schema;
     private final TreeContext context;
-    private final SecretRules rules;
+    private final Rules rules;
     private final MarkedFields marked;
     private final Map<String, Descriptor> packedTypes = new HashMap<>();
     private final NodeWalk walk;
@@ -44,7 +52,7 @@ public final class TreeSecrets {
     private volatile SecretCipher.@Nullable Encrypter encrypter;
 
     /** @param context types that have all of the schema, under its names */
-    TreeSecrets(BlobId id, TreeSchema schema, TreeContext context, SecretRules rules) {
+    TreeSecrets(BlobId id, TreeSchema schema, TreeContext context, Rules rules) {
         this.id = id;
         this.schema = schema;
         this.context = context;
@@ -177,7 +185,7 @@ public final class TreeSecrets {
     }
 
     /** Returns a hashed tree with other own fields in some nodes, which are the later ones of the pairs. */
-    public static Tree withFields(Tree tree, List<NodePair> nodes, Rewrite rewrite) {
+    public static Tree withFields(Tree tree, Iterable<NodePair> nodes, Rewrite rewrite) {
         Node root = tree.root();
         for (NodePair pair : nodes) {
             Node node = pair.after();

@@ -228,15 +228,16 @@ public final class MessageSplitter {
         for (Key gone : missing(before, messagesByKey)) {
             after = after.remove(gone, owner);
         }
-        for (Map.Entry<Key, byte[]> entry : messagesByKey.entrySet()) {
+        Iterable<Map.Entry<Key, byte[]>> entries = filter == null
+                ? messagesByKey.entrySet()
+                : filter.ahead(messagesByKey.entrySet(), (rest, rehearsal) -> {
+                    MessageSplitter splitter = new MessageSplitter(context, strict, rehearsal);
+                    rest.forEach(entry -> splitter.child(field, given, entry, before.get(entry.getKey()), within));
+                });
+        for (Map.Entry<Key, byte[]> entry : entries) {
             Key key = entry.getKey();
             Node child = before.get(key);
-            Node now = node(
-                    field.type(),
-                    given,
-                    entry.getValue(),
-                    child,
-                    within.with(field.key().format(key)));
+            Node now = child(field, given, entry, child, within);
             if (child == null) {
                 after = after.insert(key, now, owner);
             } else if (now != child) {
@@ -244,6 +245,20 @@ public final class MessageSplitter {
             }
         }
         return after == before ? node : node.with(field, after);
+    }
+
+    private Node child(
+            ChildField field,
+            Descriptor given,
+            Map.Entry<Key, byte[]> entry,
+            @Nullable Node existing,
+            ConfigPath within) {
+        return node(
+                field.type(),
+                given,
+                entry.getValue(),
+                existing,
+                within.with(field.key().format(entry.getKey())));
     }
 
     private static Map<Key, byte[]> byKey(ChildField field, List<byte[]> messages, ConfigPath at) {
