@@ -2,7 +2,7 @@
 # The start of the scripts beside it, which set "here" to this folder. Builds the benchmarks unless their jar is newer than the sources.
 jar=$here/target/benchmarks.jar
 if [ ! -f "$jar" ] || [ -n "$(find "$here/.." -path '*/src/main/*' -newer "$jar" -print -quit)" ]; then
-    mvn -B -q -f "$here/../pom.xml" -pl benchmarks -am '-Punpublished,!checks,!simulation' -DskipTests -Dbenchmarks.jar.skip=false package >&2
+    mvn -B -q -f "$here/../pom.xml" -pl benchmarks -am '-Punpublished,!checks' -DskipTests -Dbenchmarks.jar.skip=false package >&2
 fi
 
 # The stores on disk are below target, because /tmp may be in memory.

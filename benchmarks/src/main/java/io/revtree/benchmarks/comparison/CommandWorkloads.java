@@ -8,7 +8,6 @@ import java.nio.file.Files;
 /** Commands as whole processes, on a RocksDB store with all {@link JsonUnits}. A turn is one command. Not thread-safe. */
 final class CommandWorkloads {
 
-    private static final String ARCHIVE = "classes.jsa";
     private static final String FILE = "fleet.json";
     private static final String PATH = JsonUnits.path(JsonUnits.COUNT - 1);
 
@@ -55,9 +54,9 @@ final class CommandWorkloads {
 
     private double run(String... arguments) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        String output = jar.run(testbed, archiveOption(), arguments);
+        String output = jar.run(testbed, archiveOption(arguments[0]), arguments);
         double perSecond = 1e9 / (System.nanoTime() - began);
-        String stored = arguments[0].equals("get") ? output : jar.run(testbed, archiveOption(), "get", PATH);
+        String stored = arguments[0].equals("get") ? output : jar.run(testbed, archiveOption("get"), "get", PATH);
         if (!stored.contains(JsonUnits.serialNumber(version))) {
             throw new IllegalStateException(
                     PATH + " of " + jar.name() + " lacks " + JsonUnits.serialNumber(version) + ": " + stored);
@@ -66,7 +65,8 @@ final class CommandWorkloads {
     }
 
     /** The launcher makes its archive of classes with the demonstration, which a kept release cannot run. So the first turn makes one. */
-    private String archiveOption() {
-        return (Files.exists(testbed.file(ARCHIVE)) ? "-XX:SharedArchiveFile=" : "-XX:ArchiveClassesAtExit=") + ARCHIVE;
+    private String archiveOption(String command) {
+        String archive = command + ".jsa";
+        return (Files.exists(testbed.file(archive)) ? "-XX:SharedArchiveFile=" : "-XX:ArchiveClassesAtExit=") + archive;
     }
 }

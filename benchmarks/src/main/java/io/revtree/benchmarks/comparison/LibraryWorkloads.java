@@ -11,51 +11,94 @@ import io.revtree.benchmarks.proto.Fleet;
 import io.revtree.benchmarks.proto.Unit;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The program that measures one operation of the library, on a tree of 100,000 children. For each empty line of its input, it takes a turn
- * and prints the rate. It also runs on release 0.2, and must use no later API.
+ * The program that measures operations of the library, each on a new tree of 100,000 children. For each name of an operation in its input,
+ * it takes a turn and prints the rate. It also runs on release 0.2, and must use no later API.
  */
-final class LibraryWorkloads {
+final class LibraryWorkloads implements AutoCloseable {
 
     private static final String MEMORY = "memory:";
-    private static final String ROCKSDB = "rocksdb:store";
     private static final int CHILDREN = 100_000;
     private static final int COMMITS_BETWEEN_PRUNES = 50_000;
     private static final int HISTORY_COMMITS = 5_000;
     private static final int CHANGES = 10;
     private static final long TURN_NANOS = 300_000_000;
+    private static final long WARMUP_NANOS_MAX = 12_000_000_000L;
+    private static final long WARMUP_WINDOW_NANOS = 1_500_000_000;
 
     private final Units units = new Units(CHILDREN, 1);
     private final SplittableRandom random = new SplittableRandom(1);
+    private Runnable closeTree = () -> {};
     private long version;
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Workload workload = new LibraryWorkloads().prepare(arguments[0]);
-        while (System.in.read() >= 0) {
-            System.out.println(workload.turn());
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        String line = input.readLine();
+        while (line != null) {
+            String operation = line;
+            try (LibraryWorkloads workloads = new LibraryWorkloads()) {
+                Workload workload = workloads.prepare(operation);
+                System.gc(); // the tree of the previous operation
+                warmUp(workload);
+                for (; operation.equals(line); line = input.readLine()) {
+                    System.out.println(workload.turn());
+                }
+            }
+        }
+    }
+
+    /** Takes turns until the compiler works less than a fifth of the time. Before that, a ratio only tells which JVM has compiled more. */
+    private static void warmUp(Workload workload) throws IOException, InterruptedException {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < WARMUP_NANOS_MAX) {
+            long windowBegan = System.nanoTime();
+            long compiledMillis = compiler.getTotalCompilationTime();
+            while (System.nanoTime() - windowBegan < WARMUP_WINDOW_NANOS) {
+                workload.turn();
+            }
+            if (perSecond(compiler.getTotalCompilationTime() - compiledMillis, windowBegan) < 200) {
+                return;
+            }
         }
     }
 
     private Workload prepare(String operation) {
         return switch (operation) {
             case "commit-memory" -> prunedCommits(tree(MEMORY));
-            case "commit-rocksdb" -> syncedCommits(tree(ROCKSDB));
+            case "commit-rocksdb" -> syncedCommits(tree("rocksdb:commits"));
             case "bulk-add" -> bulkAdds();
             case "read" -> reads(tree(MEMORY));
             case "diff" -> diffs(tree(MEMORY));
             case "merge" -> merges(tree(MEMORY));
-            case "log" -> logs(tree(ROCKSDB + "?sync=false"));
+            case "log" -> logs(tree("rocksdb:log?sync=false"));
             default -> throw new IllegalArgumentException(operation + " is not an operation of the library");
         };
     }
 
     private ConfigRoot tree(String url) {
-        return units.fill(KvStores.open(url));
+        KvStore store = KvStores.open(url);
+        ConfigRoot root = units.fill(store);
+        closeTree = () -> {
+            root.close();
+            store.close();
+        };
+        return root;
+    }
+
+    @Override
+    public void close() {
+        closeTree.run();
     }
 
     private Workload prunedCommits(ConfigRoot root) {

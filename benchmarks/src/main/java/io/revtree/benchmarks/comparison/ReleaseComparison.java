@@ -11,30 +11,26 @@ final class ReleaseComparison {
     private static final int CONNECTIONS = 32;
 
     private static final List<Row> ROWS = List.of(
-            library("commit-memory", "single commits, with an untimed prune after each 50,000", 2),
-            library("commit-rocksdb", "single synced commits", 8),
-            library("bulk-add", "children, added in one commit", 4),
-            library("read", "one child by its path", 3),
-            library("diff", "10 changes", 5),
-            library("merge", "preview of 10 changes against 10", 5),
-            library("log", "one child in 5,000 commits", 5),
+            library("commit-memory", "single commits, with an untimed prune after each 50,000"),
+            library("commit-rocksdb", "single synced commits"),
+            library("bulk-add", "children, added in one commit"),
+            library("read", "one child by its path"),
+            library("diff", "10 changes"),
+            library("merge", "preview of 10 changes against 10"),
+            library("log", "one child in 5,000 commits"),
             new Row(
                     "http-read",
                     "32 connections",
                     10,
-                    (jar, testbed) -> ComparedRevtree.start(jar, testbed).reads(CONNECTIONS)),
+                    version -> version.server().reads(CONNECTIONS)),
             new Row(
                     "http-commit",
                     "32 connections",
-                    15,
-                    (jar, testbed) -> ComparedRevtree.start(jar, testbed).commits(CONNECTIONS)),
-            new Row("cli-get", "one node", 1, (jar, testbed) -> new CommandWorkloads(jar, testbed)::get),
-            new Row("cli-set", "one field", 1, (jar, testbed) -> new CommandWorkloads(jar, testbed)::set),
-            new Row(
-                    "cli-import",
-                    "a file that changes 10,000 nodes",
-                    1,
-                    (jar, testbed) -> new CommandWorkloads(jar, testbed)::importFile));
+                    12,
+                    version -> version.server().commits(CONNECTIONS)),
+            new Row("cli-get", "one node", 1, version -> version.commands()::get),
+            new Row("cli-set", "one field", 1, version -> version.commands()::set),
+            new Row("cli-import", "a file that changes 10,000 nodes", 1, version -> version.commands()::importFile));
 
     private record Row(String name, String description, int warmupTurns, Preparation preparation) {
 
@@ -44,13 +40,13 @@ final class ReleaseComparison {
     }
 
     private interface Preparation {
-        Workload prepare(RevtreeJar jar, Testbed testbed) throws IOException, InterruptedException;
+        Workload prepare(ComparedVersion version) throws IOException, InterruptedException;
     }
 
     private ReleaseComparison() {}
 
-    private static Row library(String name, String description, int warmupTurns) {
-        return new Row(name, description, warmupTurns, (jar, testbed) -> jar.library(testbed, name));
+    private static Row library(String name, String description) {
+        return new Row(name, description, 1, version -> () -> version.libraryTurn(name));
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -83,20 +79,16 @@ final class ReleaseComparison {
     }
 
     private static void compare(String release, List<Row> rows) throws IOException, InterruptedException {
-        try (Testbed jars = new Testbed()) {
-            RevtreeJar own = RevtreeJar.ofThisBuild();
-            RevtreeJar other = RevtreeJar.ofRelease(release, jars.file("revtree.jar"));
-            RatioTable.printHead(own.name(), other.name());
+        try (Testbed jars = new Testbed();
+                ComparedVersion own = new ComparedVersion(RevtreeJar.ofThisBuild());
+                ComparedVersion other = new ComparedVersion(RevtreeJar.ofRelease(release, jars.file("revtree.jar")))) {
+            RatioTable.printHead("this build", release);
             for (Row row : rows) {
-                // Each row has new processes, so that its result does not depend on the selection.
-                try (Testbed ownTestbed = new Testbed();
-                        Testbed otherTestbed = new Testbed()) {
-                    RatioTable.measure(
-                            row.title(),
-                            row.warmupTurns(),
-                            row.preparation().prepare(own, ownTestbed),
-                            row.preparation().prepare(other, otherTestbed));
-                }
+                RatioTable.measure(
+                        row.title(),
+                        row.warmupTurns(),
+                        row.preparation().prepare(own),
+                        row.preparation().prepare(other));
             }
         }
     }

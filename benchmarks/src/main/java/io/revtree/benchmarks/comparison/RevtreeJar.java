@@ -65,10 +65,10 @@ record RevtreeJar(String name, Path file) {
         }
     }
 
-    /** Starts a JVM with this version of the library, for one of the {@link LibraryWorkloads}. */
-    Workload library(Testbed testbed, String operation) throws IOException {
+    /** Starts a JVM with this version of the library, for the {@link LibraryWorkloads}. */
+    Process startLibrary(Testbed testbed) throws IOException {
         String classPath = CHECKOUT.resolve("benchmarks/target/classes") + File.pathSeparator + file;
-        Process process = testbed.start(
+        return testbed.start(
                 List.of(
                         Testbed.JAVA,
                         "-Xms3g",
@@ -77,16 +77,8 @@ record RevtreeJar(String name, Path file) {
                         "-XX:+AlwaysPreTouch",
                         "-cp",
                         classPath,
-                        LibraryWorkloads.class.getName(),
-                        operation),
+                        LibraryWorkloads.class.getName()),
                 Map.of());
-        return () -> {
-            if (process.isAlive()) {
-                process.getOutputStream().write('\n');
-                process.getOutputStream().flush();
-            }
-            return Double.parseDouble(testbed.readLine(process, operation + " of " + name));
-        };
     }
 
     /** Starts a command on the testbed's RocksDB store. The launcher of this checkout chooses further options of the JVM. */
