@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.revtree.benchmarks.HttpLoad;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -37,7 +38,7 @@ abstract class ComparedServer {
     }
 
     ComparedServer(int port, Map<String, String> headers) {
-        this.address = new InetSocketAddress(HOST, port);
+        this.address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         this.headers = headers;
     }
 
@@ -71,6 +72,9 @@ abstract class ComparedServer {
                 address,
                 number -> text(read(JsonUnits.scattered(number))),
                 number -> JsonUnits.id(JsonUnits.scattered(number)));
+        while (load.answered() < JsonUnits.COUNT) { // fills the cache of a slower server too
+            load.run(32, TURN_MILLIS);
+        }
         return () -> turn(load, connections);
     }
 

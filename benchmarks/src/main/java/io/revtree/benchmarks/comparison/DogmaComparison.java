@@ -16,7 +16,7 @@ final class DogmaComparison {
             // The history comes first, while both servers have about the same number of commits.
             RatioTable.measure(
                     "history of one record in 500 commits", 20, revtree.histories(500), dogma.histories(500));
-            RatioTable.measure("reads, 32 connections", 30, revtree.reads(32), dogma.reads(32));
+            RatioTable.measure("reads, 32 connections", 20, revtree.reads(32), dogma.reads(32));
             RatioTable.measure("reads, 1 connection", 2, revtree.reads(1), dogma.reads(1));
             RatioTable.measure("commits, 32 connections", 15, revtree.commits(32), dogma.commits(32));
             RatioTable.measure("commits, 1 connection", 2, revtree.commits(1), dogma.commits(1));
