@@ -81,13 +81,22 @@ class PostgresSetUpIT {
     }
 
     @Test
-    void aUserWhoseTransactionsAreReadOnlyCanRead() {
+    void aUserWhoseTransactionsAreReadOnlyCanReadAndNoWriteIsRetried() {
         assertWorks(KvStores.open(url()));
         run(url(), "CREATE USER " + name + " PASSWORD 'x' IN ROLE pg_read_all_data");
         run(url(), "ALTER USER " + name + " SET default_transaction_read_only = on");
 
-        try (KvStore store =
-                KvStores.open(url().replaceFirst("//.*@", "//") + "&connect_timeout=60&password=x&user=" + name)) {
+        String reader = url().replaceFirst("//.*@", "//") + "&connect_timeout=60&password=x&user=" + name;
+
+        try (KvStore store = KvStores.open(reader)) {
+            assertThat(store.listRefs("")).hasSize(1);
+            assertThatThrownBy(() -> store.compareAndSetRef("tags/a", null, bytes("x")))
+                    .isExactlyInstanceOf(StoreException.class)
+                    .hasMessageContaining("a user who may write");
+            assertThatThrownBy(store::moment).isExactlyInstanceOf(StoreException.class);
+        }
+        String twoHosts = reader.replaceFirst("//([^/]+)", "//$1,$1");
+        try (KvStore store = KvStores.open(twoHosts + "&target_session_attrs=primary")) {
             assertThat(store.listRefs("")).hasSize(1);
         }
     }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class DriverSettings {
 
     private static final int PORT = 5432;
+    private static final String WRITABLE = "read-write";
     private static final Map<String, String> TLS_ALIASES =
             Map.of("ca", "sslrootcert", "cert", "sslcert", "key", "sslkey");
 
@@ -40,7 +41,6 @@ final class DriverSettings {
         }
         database = url.path().substring(1);
         // Mistakes are reported here, and not as failures to connect.
-        String unusedTarget = choice("target_session_attrs", "primary", "primary", "read-write", "any");
         TlsSettings unusedFiles = PostgresTls.settings(properties());
     }
 
@@ -62,8 +62,9 @@ final class DriverSettings {
                 .ifPresent(password -> properties.put("password", password));
         properties.put("ApplicationName", url.option("application_name", "revtree"));
         properties.put("channelBinding", choice("channel_binding", "prefer", "disable", "prefer", "require"));
-        // The driver would also refuse a user whose transactions are read-only. Each request refuses a standby anyway.
-        properties.put("targetServerType", hosts.size() > 1 ? "primary" : "any");
+        // The driver's "primary" is libpq's "read-write". PrimaryPool refuses a standby in either case.
+        String target = choice("target_session_attrs", hosts.size() > 1 ? WRITABLE : "primary", "primary", WRITABLE);
+        properties.put("targetServerType", target.equals(WRITABLE) ? "primary" : "any");
         properties.put("hostRecheckSeconds", "0");
         properties.put("tcpKeepAlive", "true");
         String seconds = String.valueOf(connectTimeout.plusMillis(999).toSeconds());

@@ -25,8 +25,8 @@ import org.postgresql.util.PSQLWarning;
  */
 record PostgresFaults(String place, PostgresTables tables) {
 
-    private static final String UNREACHABLE = "08001";
-    private static final String READ_ONLY = "25006";
+    static final String UNREACHABLE = "08001";
+    static final String READ_ONLY = "25006";
 
     /** Connection exceptions, which include the errors of PgBouncer, and a server that ends its sessions. */
     private static final String SESSION_ENDED = "08...|57P..";
@@ -35,8 +35,8 @@ record PostgresFaults(String place, PostgresTables tables) {
     private static final String PASSING = READ_ONLY + "|40...|53[23]00|55P03|57014";
 
     /** Translates the failure of a statement. {@code mayHaveWritten} is false if a repetition would do no harm. */
-    StoreException ofStatement(SQLException failure, boolean mayHaveWritten) {
-        String text = place + ": " + words(failure);
+    StoreException ofStatement(SQLException failure, boolean mayHaveWritten, boolean isReadOnlyUser) {
+        String text = place + ": " + (isReadOnlyUser ? "the user may only read" : words(failure));
         if (isAnswerLost(failure)) {
             text += "; check the server, any synchronous standby, the network and requestTimeout";
             return mayHaveWritten
@@ -56,7 +56,7 @@ record PostgresFaults(String place, PostgresTables tables) {
                         + tables.sql("GRANT SELECT, INSERT, UPDATE, DELETE ON {blobs}, {refs}, {moments} TO the_user;");
             default -> "";
         };
-        return state(failure).matches(PASSING)
+        return state(failure).matches(PASSING) && !isReadOnlyUser
                 ? new StoreUnavailableException(text, failure)
                 : new StoreException(text, failure);
     }
@@ -84,7 +84,7 @@ record PostgresFaults(String place, PostgresTables tables) {
     private static String loginProblem(SQLException failure) {
         if (state(failure).equals(UNREACHABLE)) {
             return failure.getCause() == null
-                    ? "the server is a standby or read-only; list the primary in the URL"
+                    ? "the server is a standby or read-only; list the primary in the URL, and check target_session_attrs"
                     : failure.getCause() + "; check the address, and that the server runs";
         }
         String remedy = switch (state(failure)) {

@@ -34,6 +34,10 @@ final class PostgresRequests {
                 set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true);
             """;
 
+    /** Yields a row if the user is read-only. That lasts, whereas a read-only server or database may be in a switchover. */
+    private static final Sql READ_ONLY_USER = Sql.of(
+            "SELECT FROM pg_settings WHERE (name, setting) = ('default_transaction_read_only', 'on') AND source ~ 'user'");
+
     /** The client waits longer than the server, whose timeout has a known outcome. */
     private static final long GRACE_MILLIS = 1_000;
 
@@ -68,6 +72,7 @@ final class PostgresRequests {
 
     private <T> List<T> attempt(List<Sql> statements, RowReader<T> reader, Duration limit, boolean repeatable) {
         int sent = 0;
+        boolean isReadOnlyUser = false;
         try (Connection connection = borrow()) {
             boolean autoCommit = connection.getAutoCommit();
             if (!autoCommit) {
@@ -80,6 +85,11 @@ final class PostgresRequests {
                     rows = execute(connection, statements.get(sent++), reader, limit);
                 }
                 return rows;
+            } catch (SQLException e) {
+                isReadOnlyUser = PostgresFaults.READ_ONLY.equals(e.getSQLState())
+                        && execute(connection, READ_ONLY_USER, row -> true, limit)
+                                .contains(true);
+                throw e;
             } finally {
                 if (!autoCommit && !connection.isClosed()) {
                     connection.setAutoCommit(false);
@@ -89,7 +99,7 @@ final class PostgresRequests {
             if (PostgresFaults.hasLostPrimary(e)) {
                 connections.discardAll();
             }
-            throw faults.ofStatement(e, !repeatable && sent == statements.size());
+            throw faults.ofStatement(e, !repeatable && sent == statements.size(), isReadOnlyUser);
         }
     }
 

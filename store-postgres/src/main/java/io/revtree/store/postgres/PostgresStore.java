@@ -34,6 +34,7 @@ final class PostgresStore implements KvStore {
     private static final StoreLimits LIMITS = new StoreLimits(BLOB_BYTES_MAX, Integer.MAX_VALUE, Long.MAX_VALUE);
 
     private static final StoreLimits STATEMENT_LIMITS = new StoreLimits(BLOB_BYTES_MAX, ROWS_MAX, BLOB_BYTES_MAX);
+    private static final Sql ALWAYS = Sql.of("SELECT 1");
     private static final String NOW = "(date_part('epoch', now()) * 1e6)::bigint";
 
     /** A write's date is the last moment, in case the clock went back, or the time, in case a failover has lost that moment. */
@@ -83,7 +84,7 @@ final class PostgresStore implements KvStore {
 
     @Override
     public void writeBlobs(Map<BlobId, byte[]> blobs) {
-        boolean unused = writeIf(always(), blobs);
+        boolean unused = writeIf(ALWAYS, blobs);
     }
 
     @Override
@@ -108,18 +109,8 @@ final class PostgresStore implements KvStore {
                     ? sql("SELECT 1 WHERE NOT EXISTS (SELECT FROM {refs} WHERE tree = ? AND name = ?)", tree, name)
                     : sql("INSERT INTO {refs} VALUES (?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1", tree, name, next);
         }
-        return next == null
-                ? sql("DELETE FROM {refs} WHERE tree = ? AND name = ? AND value = ? RETURNING 1", tree, name, expected)
-                : sql(
-                        "UPDATE {refs} SET value = ? WHERE tree = ? AND name = ? AND value = ? RETURNING 1",
-                        next,
-                        tree,
-                        name,
-                        expected);
-    }
-
-    private static Sql always() {
-        return Sql.of("SELECT 1");
+        Sql change = next == null ? sql("DELETE FROM {refs}") : sql("UPDATE {refs} SET value = ?", next);
+        return change.followedBy(sql(" WHERE tree = ? AND name = ? AND value = ? RETURNING 1", tree, name, expected));
     }
 
     /** Writes the last batch of blobs together with the condition, and only if it yields a row. So most lost races leave no garbage. */
@@ -128,7 +119,7 @@ final class PostgresStore implements KvStore {
                 blobs.isEmpty() ? List.of(blobs) : STATEMENT_LIMITS.cut(new TreeMap<>(blobs));
         List<Sql> statements = new ArrayList<>();
         for (Map<BlobId, byte[]> batch : batches) {
-            Sql allowed = statements.size() == batches.size() - 1 ? condition : always();
+            Sql allowed = statements.size() == batches.size() - 1 ? condition : ALWAYS;
             statements.add(new Sql("WITH allowed AS (" + allowed.text() + ")", allowed.values())
                     .followedBy(sql(
                             WRITE,

@@ -76,9 +76,12 @@ final class PrimaryPool implements ConnectionSource {
     private static Connection connect(String url, Properties properties) throws SQLException {
         Connection connection = Objects.requireNonNull(new Driver().connect(url, properties));
         try (Statement statement = connection.createStatement();
-                ResultSet process = statement.executeQuery("SELECT pg_backend_pid()")) {
+                ResultSet process = statement.executeQuery("SELECT pg_backend_pid() WHERE NOT pg_is_in_recovery()")) {
+            if (!process.next()) {
+                throw new SQLException("the server is a standby", PostgresFaults.UNREACHABLE);
+            }
             PGConnection own = connection.unwrap(PGConnection.class);
-            own.setPrepareThreshold(process.next() && process.getInt(1) == own.getBackendPID() ? 1 : 0);
+            own.setPrepareThreshold(process.getInt(1) == own.getBackendPID() ? 1 : 0);
             connection.setNetworkTimeout(Runnable::run, 0); // the socket's timeout is only for the login
             return connection;
         } catch (SQLException e) {

@@ -58,6 +58,7 @@ class DriverSettingsTest {
             postgresql://db/net/inventory | USER@HOST/DATABASE?tree=NAME
             postgresql://db/net?sslmode=on | write one of disable, allow
             postgresql://db/net?target_session_attrs=standby | write one of primary
+            postgresql://db/net?target_session_attrs=any | write one of primary
             postgresql://db/net?sslmode=verify-ca&sslrootcert=system | write sslmode=verify-full
             postgresql://db/net?sslrootcert=missing.crt | missing.crt
             postgresql://db/net?currentSchema=net | schema
@@ -81,5 +82,17 @@ class DriverSettingsTest {
         };
         assertThatThrownBy(() -> PostgresStoreProvider.open(StoreUrl.parse(url), refusing))
                 .isInstanceOf(InvalidStoreUrlException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a/net | any
+            a/net?target_session_attrs=read-write | primary
+            a,b/net | primary
+            a,b/net?target_session_attrs=primary | any
+            """)
+    void theDriverRefusesReadOnlySessionsAsTheUrlDemands(String place, String serverType) {
+        assertThat(settings("postgresql://" + place, Map.of()).properties())
+                .containsEntry("targetServerType", serverType);
     }
 }
