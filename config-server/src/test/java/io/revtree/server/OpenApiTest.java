@@ -383,4 +383,14 @@ class OpenApiTest {
             }
         }
     }
+
+    @Test
+    void everyWriteThatChecksAnEntityTagDescribesIfMatch() {
+        assertThat(operations()
+                        .filter(each -> each.path.matches("/v1/(tree|tags|branches).*") && !each.method.equals("get")))
+                .isNotEmpty()
+                .allSatisfy(write -> assertThat(write.parameters("header"))
+                        .extracting(header -> header.get("name").getAsString())
+                        .contains("If-Match"));
+    }
 }
