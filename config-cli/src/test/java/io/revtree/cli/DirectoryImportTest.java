@@ -40,7 +40,7 @@ class DirectoryImportTest {
         Result again = revtree.withConstantProgress().run("import", directory, "/devices");
         assertThat(again.code()).isZero();
         assertThat(again.out()).isEmpty();
-        assertThat(again.err()).contains("2 files read", "skipped");
+        assertThat(again.err()).contains("2 files read so far", "skipped");
     }
 
     @Test

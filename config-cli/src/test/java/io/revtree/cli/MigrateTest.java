@@ -124,7 +124,7 @@ class MigrateTest {
                 .containsExactly(
                         "- secret of net.Dev.telnet [may weaken a rule or a secret]",
                         "- field net.Dev.telnet = 5: string",
-                        "net.Dev.telnet: 1 value");
+                        "net.Dev.telnet: 1 value dropped");
         assertThat(dry.err()).contains("3 nodes read");
         assertThat(done("log").lines()).hasSize(2);
         String change = dry.err().replaceFirst("(?s).*\nchange (\\w+).*", "$1");

@@ -87,6 +87,7 @@ class PageOverviewIT {
                 fleet.settle();
                 rita.reload();
                 rita.find(".headline:not(.calm)", "No alarm in the part that you may read");
+                rita.find(".last-hour", "that you may read changed since");
 
                 fleet.setVlan("Confidential", 4011, 1, 3);
                 fleet.settle();

@@ -537,4 +537,16 @@ class ProposalsTest {
             }
         }
     }
+
+    @Test
+    void anApproverWhoMayNotWriteLearnsWhatTheProposalLacks() {
+        long id = network.propose(PROTECTED);
+
+        assertThat(network.as("cleo").review(id, 0).whyNotLand()).contains("needs 1 more approval");
+        assertThat(network.approve("cleo", id).whyNotLand())
+                .isEqualTo("cleo may not make this change, so somebody else must land it");
+
+        network.grants.put("anna", List.of(Grant.reading("/**"), Grant.writing(FREE)));
+        assertThat(network.as("anna").review(id, 0).whyNotLand()).contains("may not change " + PROTECTED);
+    }
 }

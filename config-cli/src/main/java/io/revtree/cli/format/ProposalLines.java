@@ -52,7 +52,8 @@ public final class ProposalLines {
             return end(proposal);
         }
         if (review.whyNotLand() != null) {
-            return Text.plain("cannot land: " + review.whyNotLand());
+            String verdict = proposal.status() == Proposal.Status.READY ? "ready to land, but " : "cannot land: ";
+            return Text.plain(verdict + review.whyNotLand());
         }
         return "ready to land";
     }

@@ -51,7 +51,7 @@ public final class DocumentFiles {
     /** Creates a reader that tells a listener of its progress and its errors. */
     public DocumentFiles(InputListener listener) {
         this.listener = listener;
-        this.progress = listener.counter("read");
+        this.progress = listener.counter("read so far"); // no total follows
     }
 
     /** Returns the files and subdirectories of a directory by name, without hidden ones. */

@@ -243,10 +243,23 @@ final class TrialMerge {
                         .toList(),
                 approvers.missing(),
                 refusal(() -> checkApproval(null)),
-                refusal(() -> checkLanding(null)),
+                whyNotLand(),
                 mayReject(),
                 commits.listed().stream().map(filter::commit).toList(),
                 commits.count());
+    }
+
+    /** An approver needs no right to write, so only the proposer is told to ask for one. */
+    private @Nullable String whyNotLand() {
+        String refusal = refusal(() -> checkLanding(null));
+        if (refusal == null || Approvers.isProposer(permit.caller(), entry)) {
+            return refusal;
+        }
+        return switch (status()) {
+            case NEEDS_APPROVAL -> refusal(() -> checkApprovals(approvers));
+            case READY -> permit.caller().name() + " may not make this change, so somebody else must land it";
+            default -> refusal;
+        };
     }
 
     private static @Nullable String refusal(Runnable check) {

@@ -137,7 +137,7 @@ public final class MigrateCommand extends ServiceCommand {
                 new ProgressPrinter<Long>(terminal(), count -> Text.count(count, "node", "nodes") + " read")::accept);
         SchemaLines.print(changed.outcome().changes().schema(), out);
         changed.report().converted().forEach((field, count) -> out.line(counted(field, count) + " converted"));
-        changed.report().dropped().forEach((field, count) -> out.line(counted(field, count)));
+        changed.report().dropped().forEach((field, count) -> out.line(counted(field, count) + " dropped"));
         out.flush();
         change.secrets.noteSensitiveFields(changed.schema(), this::note);
         if (Bridge.hasMigrations(changed.schema()) && !Bridge.hasMigrations(head.schema())) {

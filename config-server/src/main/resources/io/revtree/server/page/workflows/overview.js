@@ -76,7 +76,7 @@ function lastHour(page, {from, to, pruned, change_count, truncated, schema_chang
     <p class="summary">
       <span
         >${truncated ? 'More than ' : nothing}${some(change_count, 'node')}
-        changed${page.caller.reads_all ? ` by ${some(to.sequence - from.sequence, 'commit')}` : ' that you may read'}${from.sequence ? '' : ' since the tree was created'}.</span
+        ${page.caller.reads_all ? `changed by ${some(to.sequence - from.sequence, 'commit')}` : 'that you may read changed'}${from.sequence ? '' : ' since the tree was created'}.</span
       >
       <a href=${places.link('/compare', {from: from.id, to: to.id})}>Compare</a>
       <a href=${places.link('/log', {since: '1h'})}>List the commits</a>
