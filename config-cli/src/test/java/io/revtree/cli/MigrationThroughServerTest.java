@@ -105,7 +105,7 @@ class MigrationThroughServerTest {
             CommandLineRun.Result dry = anna.run(words(migrate + " --dry-run", schema));
             assertThat(dry.out() + dry.err()).contains("3 values converted", "revtree pause push");
             assertThat(done(anna, migrate, schema).out().lines())
-                    .contains("net.Dev.vlan: 3 values converted", "net.Dev.unused: 0 values")
+                    .contains("net.Dev.vlan: 3 values converted", "net.Dev.unused: 0 values dropped")
                     .endsWith("3");
             approve(ben, 3);
 
