@@ -122,8 +122,7 @@ final class ExchangeInterceptor implements ServerInterceptor {
                             call.getMethodDescriptor().getType().clientSendsOneMessage() ? message : bounded(message));
                 } catch (StatusRuntimeException e) {
                     if (e.getCause() instanceof InvalidProtocolBufferException broken) {
-                        throw new Refusal(
-                                Reason.MALFORMED, "the message is not one of this method: " + broken.getMessage(), e);
+                        throw ReceivedMessage.ofOtherType(broken);
                     }
                     throw e;
                 }

@@ -15,6 +15,7 @@ import io.revtree.service.access.Permit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -27,7 +28,7 @@ import org.eclipse.jetty.util.Callback;
 /**
  * Entry of all gRPC calls. The servlet of grpc-java reads whatever a client sends, so a call reaches it only when its
  * caller is known, its message has arrived, and it has a place and memory. A refused call reaches it without a message,
- * and gets its status there. Thread-safe.
+ * and gets its status there. A {@link UnaryMethod} needs it for nothing else. Thread-safe.
  */
 public final class GrpcHandler extends Handler.Wrapper {
 
@@ -53,6 +54,7 @@ public final class GrpcHandler extends Handler.Wrapper {
     private final AuditLog audit;
     private final Health health;
     private final GrpcServlet servlet;
+    private final Map<String, UnaryMethod<?>> unary = TreeMethods.unary();
 
     /**
      * Creates the entry.
@@ -74,7 +76,7 @@ public final class GrpcHandler extends Handler.Wrapper {
         this.health = new Health(isReady);
         List<ServerServiceDefinition> services = new ArrayList<>(new Reflection().services());
         services.add(health.service());
-        services.add(TreeMethods.service(new GrpcWatches(watches, server.getThreadPool())));
+        services.add(TreeMethods.streaming(new GrpcWatches(watches, server.getThreadPool())));
         this.servlet = new GrpcServlet(services, server.getThreadPool());
         setHandler(servlet.handler());
     }
@@ -175,7 +177,12 @@ public final class GrpcHandler extends Handler.Wrapper {
     private void pass(Exchange exchange, ReceivedMessage message) {
         message.reserve(
                 exchange.memory(), new CallCost(exchange, limits.memory().workBytesMax()));
-        servlet.pass(exchange, AdmittedRequest.received(exchange, message.body()));
+        UnaryMethod<?> method = unary.get(exchange.method());
+        if (method != null) {
+            method.answer(exchange, message);
+        } else {
+            servlet.pass(exchange, AdmittedRequest.received(exchange, message.body()));
+        }
     }
 
     private void orRefuse(Exchange exchange, Runnable step) {

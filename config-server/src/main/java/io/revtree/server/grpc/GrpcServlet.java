@@ -113,7 +113,7 @@ final class GrpcServlet extends HttpServlet {
         @Override
         public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
             Exchange exchange = Exchange.current();
-            String name = methods.contains(method) ? method : GrpcOutcome.OTHER;
+            String name = methods.contains(method) || TreeMethods.declared(method) != null ? method : GrpcOutcome.OTHER;
             GrpcOutcome.note(exchange.request(), name, Status.Code.CANCELLED); // until the server ends it
             return new ServerStreamTracer() {
                 @Override
@@ -133,7 +133,7 @@ final class GrpcServlet extends HttpServlet {
         }
     }
 
-    /** The methods that the server does not have, and the service that only reflection sees. */
+    /** The methods that only end with a fault here, and the service that only reflection sees. */
     private static final class Others extends HandlerRegistry {
 
         @Override

@@ -1,5 +1,6 @@
 package io.revtree.server.grpc;
 
+import com.google.protobuf.Parser;
 import io.revtree.server.transport.BodyLimit;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.Refusal;
@@ -13,7 +14,7 @@ import java.util.zip.GZIPInputStream;
 import org.eclipse.jetty.server.Request;
 
 /**
- * The body of a call with one message, for which memory is reserved before grpc-java parses it. A byte before the message
+ * The body of a call with one message, for which memory is reserved before it is parsed. A byte before the message
  * tells whether it is compressed, and four tell its length.
  */
 final class ReceivedMessage {
@@ -85,6 +86,26 @@ final class ReceivedMessage {
         } catch (IOException e) {
             throw new Refusal(Reason.MALFORMED, "the message cannot be read: " + e, e);
         }
+    }
+
+    /**
+     * Parses the message, after {@link #reserve}.
+     *
+     * @throws Refusal if it is malformed
+     */
+    <Q> Q parse(Parser<Q> parser) {
+        try {
+            return isCompressed()
+                    ? parser.parseFrom(decompressed(decompressedLength()))
+                    : parser.parseFrom(body, PREFIX_BYTES, body.length - PREFIX_BYTES);
+        } catch (IOException e) {
+            throw ofOtherType(e);
+        }
+    }
+
+    /** Returns the refusal of a message that protobuf cannot parse. */
+    static Refusal ofOtherType(IOException fault) {
+        return new Refusal(Reason.MALFORMED, "the message is not one of this method: " + fault.getMessage(), fault);
     }
 
     private int decompressedLength() throws IOException {

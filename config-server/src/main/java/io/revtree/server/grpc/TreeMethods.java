@@ -2,6 +2,7 @@ package io.revtree.server.grpc;
 
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerMethodDefinition;
@@ -48,7 +49,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +58,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
@@ -86,63 +87,62 @@ final class TreeMethods {
 
     private TreeMethods() {}
 
-    private static List<ServerMethodDefinition<?, ?>> handWritten(GrpcWatches watches) {
-        return List.of(
-                revealingRead("Get", GetRequest.getDefaultInstance(), GetRequest::getReveal, Reads::get),
-                revealingRead("List", ListRequest.getDefaultInstance(), ListRequest::getReveal, Reads::list),
-                read("Log", LogRequest.getDefaultInstance(), Reads::log),
-                read("Show", ShowRequest.getDefaultInstance(), Reads::show),
-                read("Blame", BlameRequest.getDefaultInstance(), Reads::blame),
-                read("GetSchema", GetSchemaRequest.getDefaultInstance(), Reads::schema),
-                read("GetTransaction", GetTransactionRequest.getDefaultInstance(), Reads::transaction),
-                read("ListTags", ListRefsRequest.getDefaultInstance(), Reads::tags),
-                read("ListBranches", ListRefsRequest.getDefaultInstance(), Reads::branches),
-                write("Commit", CommitRequest.getDefaultInstance(), Writes::commit),
-                write("Restore", RestoreRequest.getDefaultInstance(), Writes::restore),
-                write("Undo", UndoRequest.getDefaultInstance(), Writes::undo),
-                write("Merge", MergeRequest.getDefaultInstance(), Writes::merge),
-                write("Revert", MergeRequest.getDefaultInstance(), Writes::revert),
-                write("CherryPick", MergeRequest.getDefaultInstance(), Writes::cherryPick),
-                write(
-                        Role.READ,
-                        "Plan",
-                        ApplyRequest.getDefaultInstance(),
-                        (call, request) -> Writes.apply(call, request, true)),
-                write(
-                        "Apply",
-                        ApplyRequest.getDefaultInstance(),
-                        (call, request) -> Writes.apply(call, request, false)),
-                write(Role.ADMIN, "ChangeSchema", ChangeSchemaRequest.getDefaultInstance(), Writes::changeSchema),
-                write("Seal", SealRequest.getDefaultInstance(), Writes::seal),
-                write("SetTag", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.TAG)),
-                write("DeleteTag", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.TAG)),
-                write("CreateBranch", SetRefRequest.getDefaultInstance(), Writes.setting(RefKind.BRANCH)),
-                write("DeleteBranch", DeleteRefRequest.getDefaultInstance(), Writes.deleting(RefKind.BRANCH)),
-                stream("Diff", DiffRequest.getDefaultInstance(), Reads::diff),
-                stream("Check", CheckRequest.getDefaultInstance(), Reads::check),
-                stream("ListReferences", ListReferencesRequest.getDefaultInstance(), Reads::references),
-                method("Watch", WatchRequest.getDefaultInstance(), watches::open));
+    private static Stream<UnaryMethod<?>> handWritten() {
+        return Stream.of(
+                revealingRead("Get", GetRequest.parser(), GetRequest::getReveal, Reads::get),
+                revealingRead("List", ListRequest.parser(), ListRequest::getReveal, Reads::list),
+                read("Log", LogRequest.parser(), Reads::log),
+                read("Show", ShowRequest.parser(), Reads::show),
+                read("Blame", BlameRequest.parser(), Reads::blame),
+                read("GetSchema", GetSchemaRequest.parser(), Reads::schema),
+                read("GetTransaction", GetTransactionRequest.parser(), Reads::transaction),
+                read("ListTags", ListRefsRequest.parser(), Reads::tags),
+                read("ListBranches", ListRefsRequest.parser(), Reads::branches),
+                write("Commit", CommitRequest.parser(), Writes::commit),
+                write("Restore", RestoreRequest.parser(), Writes::restore),
+                write("Undo", UndoRequest.parser(), Writes::undo),
+                write("Merge", MergeRequest.parser(), Writes::merge),
+                write("Revert", MergeRequest.parser(), Writes::revert),
+                write("CherryPick", MergeRequest.parser(), Writes::cherryPick),
+                write(Role.READ, "Plan", ApplyRequest.parser(), (call, request) -> Writes.apply(call, request, true)),
+                write("Apply", ApplyRequest.parser(), (call, request) -> Writes.apply(call, request, false)),
+                write(Role.ADMIN, "ChangeSchema", ChangeSchemaRequest.parser(), Writes::changeSchema),
+                write("Seal", SealRequest.parser(), Writes::seal),
+                write("SetTag", SetRefRequest.parser(), Writes.setting(RefKind.TAG)),
+                write("DeleteTag", DeleteRefRequest.parser(), Writes.deleting(RefKind.TAG)),
+                write("CreateBranch", SetRefRequest.parser(), Writes.setting(RefKind.BRANCH)),
+                write("DeleteBranch", DeleteRefRequest.parser(), Writes.deleting(RefKind.BRANCH)));
     }
 
-    private static ServerMethodDefinition<Message, byte[]> operation(OperationType type) {
+    private static UnaryMethod<?> operation(OperationType type) {
         Served served = type.served();
         Descriptors.MethodDescriptor declared =
                 Objects.requireNonNull(DECLARED.findMethodByName(served.rpc()), served.rpc());
-        Message input = RecordMessages.prototype(declared.getInputType());
+        Parser<? extends Message> input =
+                RecordMessages.prototype(declared.getInputType()).getParserForType();
         Message output = RecordMessages.prototype(declared.getOutputType());
         BiFunction<Exchange, Message, Message> translation = (call, request) -> {
             Record answer = ((Operation<?>) RequestFields.read(type.request(), request)).run(call.admission());
             return new RecordMessages(call.tree()).answer(output.toBuilder(), answer, request);
         };
         return served.role() == Identity.Ceiling.READ
-                ? read(served.rpc(), input, (tree, request) -> translation.apply(Exchange.current(), request))
-                : write(Role.valueOf(served.role().name()), served.rpc(), input, translation);
+                ? new UnaryMethod<>(fullName(served.rpc()), input, translation::apply)
+                : write(Role.valueOf(served.role().name()), served.rpc(), input, translation::apply);
     }
 
-    /** Returns the service with all methods. */
-    static ServerServiceDefinition service(GrpcWatches watches) {
-        List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>(handWritten(watches));
-        OperationType.all().forEach(type -> methods.add(operation(type)));
+    /** Returns the methods with one answer, by their full names. */
+    static Map<String, UnaryMethod<?>> unary() {
+        return Stream.concat(handWritten(), OperationType.all().stream().map(TreeMethods::operation))
+                .collect(Collectors.toMap(UnaryMethod::name, method -> method));
+    }
+
+    /** Returns the service with the other methods. */
+    static ServerServiceDefinition streaming(GrpcWatches watches) {
+        List<ServerMethodDefinition<?, ?>> methods = List.of(
+                stream("Diff", DiffRequest.getDefaultInstance(), Reads::diff),
+                stream("Check", CheckRequest.getDefaultInstance(), Reads::check),
+                stream("ListReferences", ListReferencesRequest.getDefaultInstance(), Reads::references),
+                method("Watch", WatchRequest.getDefaultInstance(), watches::open));
         ServiceDescriptor.Builder described = ServiceDescriptor.newBuilder(SERVICE)
                 .setSchemaDescriptor((ProtoFileDescriptorSupplier) TreeProtos::getDescriptor);
         methods.forEach(method -> described.addMethod(method.getMethodDescriptor()));
@@ -167,42 +167,37 @@ final class TreeMethods {
                 : null;
     }
 
-    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> read(
-            String name, Q prototype, BiFunction<TreeService, Q, Message> translation) {
-        return method(name, prototype, (request, out) -> {
-            send(translation.apply(Exchange.current().tree(), request), out);
-            out.onCompleted();
-        });
+    private static <Q extends Message> UnaryMethod<Q> read(
+            String name, Parser<Q> parser, BiFunction<TreeService, Q, Message> translation) {
+        return revealingRead(name, parser, request -> false, translation);
     }
 
     /** Returns a read that can reveal secrets. A caller who may not is refused before the tree is read. */
-    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> revealingRead(
-            String name, Q prototype, Predicate<Q> reveals, BiFunction<TreeService, Q, Message> translation) {
-        return read(name, prototype, (tree, request) -> {
+    private static <Q extends Message> UnaryMethod<Q> revealingRead(
+            String name, Parser<Q> parser, Predicate<Q> reveals, BiFunction<TreeService, Q, Message> translation) {
+        return new UnaryMethod<>(fullName(name), parser, (exchange, request) -> {
             if (reveals.test(request)) {
-                Exchange.current().admission().requireMayReveal();
+                exchange.admission().requireMayReveal();
             }
-            return translation.apply(tree, request);
+            return translation.apply(exchange.tree(), request);
         });
     }
 
-    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> write(
-            String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
-        return write(Role.WRITE, name, prototype, translation);
+    private static <Q extends Message> UnaryMethod<Q> write(
+            String name, Parser<Q> parser, BiFunction<Exchange, Q, Message> translation) {
+        return write(Role.WRITE, name, parser, translation);
     }
 
-    private static <Q extends Message> ServerMethodDefinition<Q, byte[]> write(
-            Role role, String name, Q prototype, BiFunction<Exchange, Q, Message> translation) {
-        return method(name, prototype, (request, out) -> {
-            Exchange exchange = Exchange.current();
+    private static <Q extends Message> UnaryMethod<Q> write(
+            Role role, String name, Parser<Q> parser, BiFunction<Exchange, Q, Message> translation) {
+        return new UnaryMethod<>(fullName(name), parser, (exchange, request) -> {
             exchange.caller().require(role);
             if (role != Role.READ) {
                 ReplyRoom.neverRefuse(exchange.request());
             }
             refuseConditions(exchange.request().getHeaders());
             RequestFields.refuseUnknown(request);
-            send(translation.apply(exchange, request), out);
-            out.onCompleted();
+            return translation.apply(exchange, request);
         });
     }
 
@@ -235,15 +230,13 @@ final class TreeMethods {
 
     private static <Q extends Message> ServerMethodDefinition<Q, byte[]> method(
             String name, Q prototype, ServerCalls.ServerStreamingMethod<Q, byte[]> body) {
-        boolean isStreaming = DECLARED.findMethodByName(name).isServerStreaming();
+
         MethodDescriptor<Q, byte[]> method = MethodDescriptor.newBuilder(
                         ProtoUtils.marshaller(prototype), BytesMarshaller.INSTANCE)
                 .setFullMethodName(fullName(name))
-                .setType(isStreaming ? MethodType.SERVER_STREAMING : MethodType.UNARY)
+                .setType(MethodType.SERVER_STREAMING)
                 .build();
-        return ServerMethodDefinition.create(
-                method,
-                isStreaming ? ServerCalls.asyncServerStreamingCall(body) : ServerCalls.asyncUnaryCall(body::invoke));
+        return ServerMethodDefinition.create(method, ServerCalls.asyncServerStreamingCall(body));
     }
 
     /** Marshaller of messages that are already encoded. */
