@@ -51,16 +51,8 @@ public final class ConfigDiff {
 
     private final Supplier<SchemaPair> schemas;
 
-    /** Two trees that may be compared later, and the schema of the second. */
-    record Sides(Tree from, Tree to, BlobId schema) {
-
-        /** Returns the schemas of both trees, given the commit of the first. */
-        SchemaPair schemas(Repository repository, CommitId first) {
-            return repository
-                    .schemas()
-                    .pair(repository.commits().read(first.blob()).schema(), schema);
-        }
-    }
+    /** Two trees that may be compared later, with their schemas. */
+    record Sides(Tree from, BlobId fromSchema, Tree to, BlobId toSchema) {}
 
     private ConfigDiff(
             Function<ConfigPath, ComparedTrees> trees,

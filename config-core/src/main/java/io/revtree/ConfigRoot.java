@@ -382,8 +382,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
                 ? ConfigDiff.of(
                         sides.from(),
                         sides.to(),
-                        () -> repository.schemas().read(sides.schema()).secretFields(),
-                        () -> sides.schemas(repository, outcome.previous()))
+                        () -> repository.schemas().read(sides.toSchema()).secretFields(),
+                        () -> repository.schemas().pair(sides.fromSchema(), sides.toSchema()))
                 : diff(outcome.previous().toString(), outcome.commit().id().toString());
     }
 

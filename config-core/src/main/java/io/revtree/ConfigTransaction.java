@@ -598,6 +598,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         outcome = landed.outcome()
                 .withReceipt(new ConfigDiff.Sides(
                         landed.base().tree(),
+                        landed.base().commit().schema(),
                         landed.next().tree(),
                         landed.next().commit().schema()));
         return outcome;

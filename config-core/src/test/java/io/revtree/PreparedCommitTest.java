@@ -44,6 +44,15 @@ class PreparedCommitTest extends HookedRoots {
     }
 
     @Test
+    void theSchemaChangesOfAnOutcomeNeedNoStore() {
+        Sample.set(root, "3", "earlier");
+        CommitOutcome outcome = setting("new").submit();
+        long calls = store.calls();
+        assertThat(root.diff(outcome).schemaChanges()).isEmpty();
+        assertThat(store.calls()).isEqualTo(calls);
+    }
+
+    @Test
     void editsThatRunAgainAfterAConflictKeepTheIdOfTheirTransaction() {
         store.before(Call.PUBLISH, 1, () -> Sample.set(other, "1", "faster"));
         List<TransactionId> ids = new ArrayList<>();

@@ -176,8 +176,11 @@ public final class Branch {
 
     private void readHead() {
         long version = groupCommit.headVersion();
-        BranchHead known = head();
-        if (groupCommit.adopt(headReader.readKnowing(groupCommit::headWith), version) != known) {
+        BranchHead known = head(); // still the answer of the store if a publish overtakes the read
+        if (groupCommit.adopt(
+                        headReader.readKnowing(value -> known.hasValue(value) ? known : groupCommit.headWith(value)),
+                        version)
+                != known) {
             notifyMoved();
         }
     }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A caller that finds no read running reads at once. Callers that arrive during a read form the next round, and one
  * of them reads for all when that read has ended, or has taken too long.
  */
-final class SharedRead {
+public final class SharedRead {
 
     /** Longest wait for the read before one's own. It bounds the cost of sharing if the store is far away, or a call hangs. */
-    static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    public static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Shorter reads are not shared: falling asleep and waking up would take longer. */
     private static final long SHORT_NANOS = 50_000;
@@ -54,16 +54,18 @@ final class SharedRead {
     }
 
     /**
+     * Prepares to share a read.
+     *
      * @param read reads the store, and leaves the result where all callers find it
      * @param patienceNanos how long a round waits for the read before it
      */
-    SharedRead(Runnable read, long patienceNanos) {
+    public SharedRead(Runnable read, long patienceNanos) {
         this.read = read;
         this.patienceNanos = patienceNanos;
     }
 
     /** Returns when a read that began after this call has succeeded, in this thread or another one. */
-    void run() {
+    public void run() {
         if (isShort || !share()) {
             readAndTime();
         }

@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.deadline;
 import io.revtree.LimitExceededException;
 import io.revtree.deadline.DeadlineProtos.Entries;
 import io.revtree.deadline.DeadlineProtos.Entry;
+import io.revtree.internal.commit.branch.SharedRead;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,12 @@ final class DeadlineRecords {
     private final Repository repository;
     private final SideBranch<SideTable<Entry>> side;
     private final SideTags tags;
+
+    /** Most writes of a server ask whether a commit waits. The result is a count, which a late, older listing cannot reset. */
+    private final SharedRead listing = new SharedRead(this::listTags, SharedRead.PATIENCE_NANOS);
+
+    private final AtomicLong listingsWithTags = new AtomicLong();
+
     private volatile @Nullable Known known;
 
     DeadlineRecords(Repository repository) {
@@ -73,7 +81,15 @@ final class DeadlineRecords {
 
     /** Returns false if no commit is unconfirmed. This reads no object. */
     boolean holdsAny() {
-        return !tags.list().isEmpty();
+        long before = listingsWithTags.get();
+        listing.run();
+        return listingsWithTags.get() != before;
+    }
+
+    private void listTags() {
+        if (!tags.list().isEmpty()) {
+            listingsWithTags.incrementAndGet();
+        }
     }
 
     /** Returns false if no merge is unconfirmed. This reads no object. */
