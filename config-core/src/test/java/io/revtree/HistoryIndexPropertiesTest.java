@@ -1,7 +1,5 @@
 package io.revtree;
 
-import java.util.Optional;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
@@ -21,7 +19,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -59,13 +59,13 @@ class HistoryIndexPropertiesTest {
     }
 
     @Property(tries = 12, shrinking = ShrinkingMode.OFF)
-void rollbacksAreThoseOfThePlainReplay(@ForAll long seed) {
-try (History history = new History(new Random(seed))) {
-history.compareRollbacks(120);
-}
-}
+    void rollbacksAreThoseOfThePlainReplay(@ForAll long seed) {
+        try (History history = new History(new Random(seed))) {
+            history.compareRollbacks(120);
+        }
+    }
 
-/** A store with two writers that keep the index, and one with other sizes of spans, which leaves it behind. */
+    /** A store with two writers that keep the index, and one with other sizes of spans, which leaves it behind. */
     private static final class History implements AutoCloseable {
 
         private final Random random;
@@ -201,56 +201,65 @@ history.compareRollbacks(120);
         }
 
         void compareRollbacks(int steps) {
-ConfigRoot writer = writers.get(0);
-List<Commit> waiting = new ArrayList<>();
-for (int step = 0; step < steps; step++) {
-Commit before = writer.head().commit();
-int choice = random.nextInt(60);
-if (choice < 10) {
-edit(writer.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))));
-Stream.of(writer.head().commit()).filter(head -> !head.equals(before)).forEach(waiting::add);
-} else if (choice < 17 && !waiting.isEmpty()) {
-compareRollback(waiting.remove(random.nextInt(waiting.size())).id().toString());
-} else if (choice == 17) {
-prune(writer);
-} else if (choice == 18) {
-damageIndex();
-} else {
-edit(writer);
-}
-}
-}
+            ConfigRoot writer = writers.get(0);
+            List<Commit> waiting = new ArrayList<>();
+            for (int step = 0; step < steps; step++) {
+                Commit before = writer.head().commit();
+                int choice = random.nextInt(60);
+                if (choice < 10) {
+                    edit(writer.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))));
+                    Stream.of(writer.head().commit())
+                            .filter(head -> !head.equals(before))
+                            .forEach(waiting::add);
+                } else if (choice < 17 && !waiting.isEmpty()) {
+                    compareRollback(
+                            waiting.remove(random.nextInt(waiting.size())).id().toString());
+                } else if (choice == 17) {
+                    prune(writer);
+                } else if (choice == 18) {
+                    damageIndex();
+                } else {
+                    edit(writer);
+                }
+            }
+        }
 
-private void compareRollback(String commit) {
-try (KvStore copy = IndexedStores.copyWithoutIndex(store); ConfigRoot walking = ConfigRoot.load(copy, Voltha.getDefaultInstance())) {
-ConfigRoot indexed = writers.get(0);
-indexed.confirmations().rollback(commit);
-walking.confirmations().rollback(commit);
+        private void compareRollback(String commit) {
+            try (KvStore copy = IndexedStores.copyWithoutIndex(store);
+                    ConfigRoot walking = ConfigRoot.load(copy, Voltha.getDefaultInstance())) {
+                ConfigRoot indexed = writers.get(0);
+                indexed.confirmations().rollback(commit);
+                walking.confirmations().rollback(commit);
 
-assertThat(indexed.get("/", -1)).isEqualTo(walking.get("/", -1));
-assertThat(indexed.head().commit().message()).isEqualTo(walking.head().commit().message());
-}
-}
+                assertThat(indexed.get("/", -1)).isEqualTo(walking.get("/", -1));
+                assertThat(indexed.head().commit().message())
+                        .isEqualTo(walking.head().commit().message());
+            }
+        }
 
-private void compareMergeBases() {
-List<String> commits = branches.stream().flatMap(name -> plain.at(name).log()).map(commit -> commit.id().toString()).distinct().toList();
-for (int i = 0; i < 40; i++) {
-String one = any(branches);
-String other = any(commits);
-assertThat(mergeBase(any(writers), one, other)).isEqualTo(mergeBase(plain, one, other));
-}
-}
+        private void compareMergeBases() {
+            List<String> commits = branches.stream()
+                    .flatMap(name -> plain.at(name).log())
+                    .map(commit -> commit.id().toString())
+                    .distinct()
+                    .toList();
+            for (int i = 0; i < 40; i++) {
+                String one = any(branches);
+                String other = any(commits);
+                assertThat(mergeBase(any(writers), one, other)).isEqualTo(mergeBase(plain, one, other));
+            }
+        }
 
-private static Optional<Commit> mergeBase(ConfigRoot root, String one, String other) {
-try {
-return Optional.of(root.mergeBase(one, other));
-} catch (NoCommonAncestorException e) {
-return Optional.empty();
-}
-}
+        private static Optional<Commit> mergeBase(ConfigRoot root, String one, String other) {
+            try {
+                return Optional.of(root.mergeBase(one, other));
+            } catch (NoCommonAncestorException e) {
+                return Optional.empty();
+            }
+        }
 
-void compare() {
-compareMergeBases();
+        void compare() {
+            compareMergeBases();
             String revision = any(branches);
             for (String at :
                     List.of("main", any(plain.at(revision).log().toList()).id().toString())) {

@@ -1,10 +1,5 @@
 package io.revtree;
 
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.revtree.IndexedStores.INDEX;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,12 +10,17 @@ import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
 import io.revtree.store.tck.ForwardingStore;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The index of history is kept up by writers, and saves readers the walk. */
 class HistoryIndexTest {
@@ -88,91 +88,102 @@ class HistoryIndexTest {
     }
 
     /** Returns how many objects a new process reads for some work. */
-private long objectsFor(SpanSizes sizes, Consumer<ConfigRoot> work) {
-try (ConfigRoot cold = builder(store, sizes).load()) {
-work.accept(cold);
-return cold.statistics().cacheMisses();
-}
-}
+    private long objectsFor(SpanSizes sizes, Consumer<ConfigRoot> work) {
+        try (ConfigRoot cold = builder(store, sizes).load()) {
+            work.accept(cold);
+            return cold.statistics().cacheMisses();
+        }
+    }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void theSearchForAMergeBasePassesOverLaterCommitsAndTheirMerges(boolean isMergedMeanwhile) {
-try (ConfigRoot root = builder(store, SMALL).create(Sample.base())) {
-commit(root, 3);
-Commit fork = root.head().commit();
-ConfigBranch old = root.branch("old", "main");
-Sample.set(old, "4", "early");
-Commit early = old.head().commit();
-for (int i = 0; i < 50; i++) {
-root.branch("topic" + i, "main").add("/adapters", Sample.adapter("topic" + i));
-commit(root, 10);
-if (isMergedMeanwhile && i == 20) {
-root.merge("old", "topic" + i);
-}
-root.merge("topic" + i, "main");
-}
-Sample.set(old, "4", "late");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSearchForAMergeBasePassesOverLaterCommitsAndTheirMerges(boolean isMergedMeanwhile) {
+        try (ConfigRoot root = builder(store, SMALL).create(Sample.base())) {
+            commit(root, 3);
+            Commit fork = root.head().commit();
+            ConfigBranch old = root.branch("old", "main");
+            Sample.set(old, "4", "early");
+            Commit early = old.head().commit();
+            for (int i = 0; i < 50; i++) {
+                root.branch("topic" + i, "main").add("/adapters", Sample.adapter("topic" + i));
+                commit(root, 10);
+                if (isMergedMeanwhile && i == 20) {
+                    root.merge("old", "topic" + i);
+                }
+                root.merge("topic" + i, "main");
+            }
+            Sample.set(old, "4", "late");
 
-assertThat(objectsFor(SMALL, cold -> assertThat(cold.mergeBase("old", "main")).isEqualTo(isMergedMeanwhile ? early : fork))).isLessThan(100);
-}
-}
+            assertThat(objectsFor(
+                            SMALL,
+                            cold -> assertThat(cold.mergeBase("old", "main"))
+                                    .isEqualTo(isMergedMeanwhile ? early : fork)))
+                    .isLessThan(100);
+        }
+    }
 
-@Test
-void aRollbackReadsNeitherTheCommitsToOtherNodesNorTheirTrees() {
-SpanSizes sizes = new SpanSizes(32, 4);
-try (ConfigRoot root = builder(store, sizes).create(Sample.base())) {
-String before = Sample.version(root, "4");
-Sample.set(root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))), "4", "waits");
-commit(root, 640);
+    @Test
+    void aRollbackReadsNeitherTheCommitsToOtherNodesNorTheirTrees() {
+        SpanSizes sizes = new SpanSizes(32, 4);
+        try (ConfigRoot root = builder(store, sizes).create(Sample.base())) {
+            String before = Sample.version(root, "4");
+            Sample.set(root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))), "4", "waits");
+            commit(root, 640);
 
-assertThat(objectsFor(sizes, cold -> cold.confirmations().rollback(null))).isLessThan(150);
-root.refresh();
-assertThat(Sample.version(root, "4")).isEqualTo(before);
-}
-}
+            assertThat(objectsFor(sizes, cold -> cold.confirmations().rollback(null)))
+                    .isLessThan(150);
+            root.refresh();
+            assertThat(Sample.version(root, "4")).isEqualTo(before);
+        }
+    }
 
-@Test
-void aWriterDoesNotIndexCollectedHistoryThatItsCacheStillHas() {
-FaultyStore counting = FaultyStore.over(store, 1);
-try (ConfigRoot root = builder(counting, SMALL).create(Sample.base())) {
-commit(root, 400);
-assertThat(root.log()).hasSize(401);
-root.prune(Retention.lastCommits(1).grace(Duration.ZERO));
-root.collectGarbage();
-long reads = counting.calls(Call.READ_BLOBS);
+    @Test
+    void aWriterDoesNotIndexCollectedHistoryThatItsCacheStillHas() {
+        FaultyStore counting = FaultyStore.over(store, 1);
+        try (ConfigRoot root = builder(counting, SMALL).create(Sample.base())) {
+            commit(root, 400);
+            assertThat(root.log()).hasSize(401);
+            root.prune(Retention.lastCommits(1).grace(Duration.ZERO));
+            root.collectGarbage();
+            long reads = counting.calls(Call.READ_BLOBS);
 
-commit(root, 80);
+            commit(root, 80);
 
-assertThat(counting.calls(Call.READ_BLOBS) - reads).isLessThan(60);
-}
-}
+            assertThat(counting.calls(Call.READ_BLOBS) - reads).isLessThan(60);
+        }
+    }
 
-@Test
-@Tag("ci")
-void release03SharesTheIndexAndACollectionRenewsItsSpans() throws IOException {
-try (EarlierLibrary earlier = new EarlierLibrary("0.3"); ConfigRoot root = builder(store, SpanSizes.STANDARD).create(Sample.base())) {
-Commit fork = root.head().commit();
-Sample.set(root.branch("old", "main"), "4", "old");
-Object older = earlier.callStatic("ConfigRoot", "load", store);
-for (int round = 0; round < 2; round++) {
-for (int i = 0; i < 256; i++) {
-earlier.call(older, "setField", "/adapters/0", "vendor", "v" + version++);
-}
-commit(root, 256);
-}
-Consumer<ConfigRoot> mergeBase = cold -> assertThat(cold.mergeBase("old", "main")).isEqualTo(fork);
+    @Test
+    @Tag("ci")
+    void release03SharesTheIndexAndACollectionRenewsItsSpans() throws IOException {
+        try (EarlierLibrary earlier = new EarlierLibrary("0.3");
+                ConfigRoot root = builder(store, SpanSizes.STANDARD).create(Sample.base())) {
+            Commit fork = root.head().commit();
+            Sample.set(root.branch("old", "main"), "4", "old");
+            Object older = earlier.callStatic("ConfigRoot", "load", store);
+            for (int round = 0; round < 2; round++) {
+                for (int i = 0; i < 256; i++) {
+                    earlier.call(older, "setField", "/adapters/0", "vendor", "v" + version++);
+                }
+                commit(root, 256);
+            }
+            Consumer<ConfigRoot> mergeBase =
+                    cold -> assertThat(cold.mergeBase("old", "main")).isEqualTo(fork);
 
-assertThat(objectsFor(SpanSizes.STANDARD, cold -> assertThat(cold.log(UNCHANGED)).hasSize(1))).isLessThan(OBJECTS_OF_A_SEARCH_MAX);
-assertThat(objectsFor(SpanSizes.STANDARD, mergeBase)).isGreaterThan(512);
-root.collectGarbage();
-assertThat(objectsFor(SpanSizes.STANDARD, mergeBase)).isLessThan(OBJECTS_OF_A_SEARCH_MAX);
-assertThat((Stream<?>) earlier.call(older, "log", UNCHANGED)).hasSize(1);
-earlier.call(older, "close");
-}
-}
+            assertThat(objectsFor(
+                            SpanSizes.STANDARD,
+                            cold -> assertThat(cold.log(UNCHANGED)).hasSize(1)))
+                    .isLessThan(OBJECTS_OF_A_SEARCH_MAX);
+            assertThat(objectsFor(SpanSizes.STANDARD, mergeBase)).isGreaterThan(512);
+            root.collectGarbage();
+            assertThat(objectsFor(SpanSizes.STANDARD, mergeBase)).isLessThan(OBJECTS_OF_A_SEARCH_MAX);
+            assertThat((Stream<?>) earlier.call(older, "log", UNCHANGED)).hasSize(1);
+            earlier.call(older, "close");
+        }
+    }
 
-@Test void processesThatMakeOneCommitEachKeepTheIndexUp() {
+    @Test
+    void processesThatMakeOneCommitEachKeepTheIndexUp() {
         for (int i = 0; i < 100; i++) {
             write(builder(store, SMALL), 1);
         }

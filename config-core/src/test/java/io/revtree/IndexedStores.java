@@ -1,14 +1,14 @@
 package io.revtree;
 
-import io.revtree.store.KvStores;
-import java.util.stream.Stream;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import io.revtree.store.tck.ForwardingStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Ways to hide and to damage the index of history in a store. */
@@ -29,17 +29,17 @@ final class IndexedStores {
     }
 
     /** Returns a store with all blobs and all other refs, also those that a backup leaves out. */
-static KvStore copyWithoutIndex(KvStore store) {
-KvStore copy = KvStores.open("memory:");
-try (Stream<BlobId> ids = store.scanBlobs()) {
-copy.limits().cut(store.readBlobs(ids.toList())).forEach(copy::writeBlobs);
-}
-store.listRefs("").forEach((name, value) -> copy.compareAndSetRef(name, null, value));
-deleteIndex(copy);
-return copy;
-}
+    static KvStore copyWithoutIndex(KvStore store) {
+        KvStore copy = KvStores.open("memory:");
+        try (Stream<BlobId> ids = store.scanBlobs()) {
+            copy.limits().cut(store.readBlobs(ids.toList())).forEach(copy::writeBlobs);
+        }
+        store.listRefs("").forEach((name, value) -> copy.compareAndSetRef(name, null, value));
+        deleteIndex(copy);
+        return copy;
+    }
 
-static void deleteIndex(KvStore store) {
+    static void deleteIndex(KvStore store) {
         store.compareAndSetRef(INDEX, store.readRef(INDEX), null);
     }
 

@@ -1,8 +1,8 @@
 package io.revtree;
 
-import io.revtree.internal.history.index.SpanSizes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
@@ -30,7 +30,9 @@ class RandomWaitingMovesTest {
                     VENDORS.forEach(
                             name -> start.addAdaptersBuilder().setId(name).setVendor(name));
                     try (KvStore store = KvStores.open("memory:");
-                            ConfigRoot root = ConfigRoot.builder(store).spanSizes(new SpanSizes(2, 2)).create(start.build())) {
+                            ConfigRoot root = ConfigRoot.builder(store)
+                                    .spanSizes(new SpanSizes(2, 2))
+                                    .create(start.build())) {
                         run(root, seed);
                     }
                 });

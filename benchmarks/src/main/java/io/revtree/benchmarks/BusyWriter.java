@@ -7,7 +7,6 @@ import io.revtree.benchmarks.proto.Fleet;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,7 +25,6 @@ final class BusyWriter implements AutoCloseable {
     private final ConfigRoot root;
     private final int number;
     private final int writers;
-    
 
     /** Results of the measured time. A commit counts if it ends in that time; its wait also counts if it ends later. */
     record Tally(long commits, long refused, long longestNanos) {
@@ -54,7 +52,7 @@ final class BusyWriter implements AutoCloseable {
                 ConfigRoot.builder(store, Schema.of(Fleet.getDefaultInstance())).open(Fleet.getDefaultInstance());
         this.number = number;
         this.writers = writers;
-        
+
         for (int i = 0; i < UNITS.count(); i++) {
             var unused = root.get(UNITS.path(i)); // a process that has run for a while has the tree in its cache
         }
@@ -65,8 +63,11 @@ final class BusyWriter implements AutoCloseable {
         Committers.warmUp(UNITS, 2);
         try (KvStore store = KvStores.open(args[0]);
                 BusyWriter writer = new BusyWriter(store, Integer.parseInt(args[1]), Integer.parseInt(args[2]))) {
-            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
-                    .forEach(threads -> System.out.println(writer.run(Integer.parseInt(threads), 0, EngineWriters.BLOCK_SECONDS).line()));
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                    .lines()
+                    .forEach(threads ->
+                            System.out.println(writer.run(Integer.parseInt(threads), 1, EngineWriters.BLOCK_SECONDS)
+                                    .line()));
         }
     }
 
@@ -74,7 +75,8 @@ final class BusyWriter implements AutoCloseable {
         long from = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmupSeconds);
         long until = from + TimeUnit.SECONDS.toNanos(measuredSeconds);
         try (Committers pool = new Committers(root, UNITS, threads)) {
-            return Tally.sum(pool.inAllThreads(thread -> () -> commit(number * threads + thread, writers * threads, from, until)));
+            return Tally.sum(pool.inAllThreads(
+                    thread -> () -> commit(number * threads + thread, writers * threads, from, until)));
         }
     }
 

@@ -23,8 +23,8 @@ import org.openjdk.jmh.annotations.State;
 public class ContendingWriters extends SideBySide {
 
     private static final int DELAY_MILLIS = 2;
-private static final int WARMUP_SECONDS = 3;
-private static final int MEASURED_SECONDS = 8;
+    private static final int WARMUP_SECONDS = 3;
+    private static final int MEASURED_SECONDS = 8;
 
     /** Number of roots, and of threads in each. */
     @Param({"16x4", "4x4", "2x1"})
@@ -93,8 +93,9 @@ private static final int MEASURED_SECONDS = 8;
                     .toList();
             store.startDelaying();
             List<CompletableFuture<Tally>> running = new ArrayList<>();
-            all.forEach(
-                    writer -> running.add(CompletableFuture.supplyAsync(() -> writer.run(threads(writers), WARMUP_SECONDS, MEASURED_SECONDS), run -> new Thread(run).start())));
+            all.forEach(writer -> running.add(CompletableFuture.supplyAsync(
+                    () -> writer.run(threads(writers), WARMUP_SECONDS, MEASURED_SECONDS),
+                    run -> new Thread(run).start())));
             List<Tally> tallies = running.stream().map(CompletableFuture::join).toList();
             all.forEach(BusyWriter::close);
             return tallies;

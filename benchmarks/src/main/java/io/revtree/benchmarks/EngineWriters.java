@@ -1,11 +1,5 @@
 package io.revtree.benchmarks;
 
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Scope;
-import org.openjdk.jmh.annotations.AuxCounters;
 import io.revtree.benchmarks.BusyWriter.Tally;
 import io.revtree.benchmarks.ContendingWriters.Shares;
 import java.io.IOException;
@@ -13,17 +7,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
 
 /** The work of {@link ContendingWriters} on a database server, with a real process for each writer. One and all take turns. */
 @Fork(value = 1, jvmArgs = "-Xmx1g")
 @SuppressWarnings("NullAway.Init") // JMH sets the parameters
 public class EngineWriters extends SideBySide {
-static final int BLOCK_SECONDS = 3;
-private static final int WARMUP_BLOCKS = 12;
-private static final int ROUNDS = 4;
-
+    static final int BLOCK_SECONDS = 2;
+    private static final int WARMUP_BLOCKS = 12;
+    private static final int ROUNDS = 6;
 
     /** URL of the server, with {@link EngineStore#TREE} for the name of the tree. */
     @Param("")
@@ -41,17 +40,22 @@ private static final int ROUNDS = 4;
     }
 
     static Stream<Goal> goals() {
-return Stream.of(
-goal("beside one of them", "times", 0.8, "ratio"),
-goal("beside one with all their threads", "times", 0.8, "ratioToUnited"),
-goal("longest commit", "ms", 500, "longestMillis"));
-}
+        return Stream.of(
+                goal("beside one of them", "times", 0.8, "ratio"),
+                goal("beside one with all their threads", "times", 0.8, "ratioToUnited"),
+                goal("longest commit", "ms", 500, "longestMillis"));
+    }
 
-private static Goal goal(String what, String unit, double bound, String counter) {
-return new Goal("processes together: " + what, unit, unit.equals("ms"), bound, figures -> figures.counter("EngineWriters.besideOne", counter));
-}
+    private static Goal goal(String what, String unit, double bound, String counter) {
+        return new Goal(
+                "processes together: " + what,
+                unit,
+                unit.equals("ms"),
+                bound,
+                figures -> figures.counter("EngineWriters.besideOne", counter));
+    }
 
-@Benchmark
+    @Benchmark
     public void besideOne(Shares shares, United united) throws IOException {
         int count = ContendingWriters.roots(writers);
         List<Process> processes = new ArrayList<>();
@@ -80,9 +84,12 @@ return new Goal("processes together: " + what, unit, unit.equals("ms"), bound, f
             alone.addAll(block(one, threads));
         }
         List<Tally> each = IntStream.range(0, processes.size())
-                .mapToObj(i -> Tally.sum(together.stream().map(round -> round.get(i)).toList())).toList();
+                .mapToObj(i ->
+                        Tally.sum(together.stream().map(round -> round.get(i)).toList()))
+                .toList();
         shares.set(each, Tally.sum(alone), ROUNDS * BLOCK_SECONDS);
-        united.ratioToUnited = Tally.sum(each).commits() / (double) Tally.sum(inOne).commits();
+        united.ratioToUnited =
+                Tally.sum(each).commits() / (double) Tally.sum(inOne).commits();
     }
 
     private static List<Tally> block(List<Process> processes, int threads) throws IOException {

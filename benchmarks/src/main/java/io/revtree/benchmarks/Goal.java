@@ -126,8 +126,6 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     Double.NaN,
                     figures -> 1_000_000 * 1_000 / figures.score("SmallHeap.readAllByPages")));
 
-
-
     private static final List<Goal> WRITERS = List.of(
             atMost("16 writers of 4 threads, store 2 ms away: refused", "commits", 0, writers("refused")),
             atMost("their longest wait", "ms", 1_000, writers("longestMillis")),
@@ -137,7 +135,8 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
 
     static final List<Goal> ALL = Stream.of(
                     EMBEDDED.stream(),
-                    LongHistory.goals(), OldBranches.goals(),
+                    LongHistory.goals(),
+                    OldBranches.goals(),
                     RuledCommits.goals(),
                     SealedImports.goals(),
                     Migrations.goals(),
@@ -150,7 +149,9 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     RedisAgents.goals(),
                     PostgresGrowth.goals(),
                     WRITERS.stream(),
-                    GrpcReads.goals(), ServedEtcd.goals(), EngineWriters.goals(),
+                    GrpcReads.goals(),
+                    ServedEtcd.goals(),
+                    EngineWriters.goals(),
                     Arrays.stream(Engine.values()).flatMap(Goal::figuresOf))
             .flatMap(goals -> goals)
             .toList();

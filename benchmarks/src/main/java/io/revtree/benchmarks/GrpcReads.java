@@ -1,32 +1,36 @@
 package io.revtree.benchmarks;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
 import io.revtree.ConfigRoot;
-import java.nio.file.Files;
+import io.revtree.server.RevtreeServer;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import io.revtree.v1.TreeProtos.GetRequest;
 import java.io.IOException;
 import java.io.InputStream;
-import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
-import io.revtree.server.RevtreeServer;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
-import java.io.UncheckedIOException;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+
 /**
  * Reads one node by gRPC and by HTTP/1.1 in turns, with 32 calls at once. The store is in memory, so that only the server counts. The
  * client of both sides is {@code h2load}, which must be installed: a client in Java would take more time than the server.
  */
-@Fork(value = 1, jvmArgs = {"-Xmx1g", Heap.COLLECTOR, "-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500"}) // as for revtree serve
+@Fork(
+        value = 1,
+        jvmArgs = {"-Xmx1g", Heap.COLLECTOR, "-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500"
+        }) // as for revtree serve
 public class GrpcReads extends SideBySide {
     private static final int CALLS = 30_000;
     private static final int WARMUP_ROUNDS = 6;
@@ -60,10 +64,25 @@ public class GrpcReads extends SideBySide {
         Path folder = FreshStore.newFolder();
         try (KvStore store = KvStores.open(FreshStore.MEMORY);
                 ConfigRoot root = units.fill(store);
-                RevtreeServer server = RevtreeServer.builder(root).withoutLogin("benchmark").start()) {
-            byte[] message = GetRequest.newBuilder().setPath(units.path(0)).build().toByteArray();
-            Path body = Files.write(folder.resolve("body"), ByteBuffer.allocate(5 + message.length).put((byte) 0).putInt(message.length).put(message).array());
-            List<String> grpc = List.of("-d", body.toString(), "-H", "content-type: application/grpc", "-H", "te: trailers", server.uri() + "/revtree.v1.Tree/Get");
+                RevtreeServer server =
+                        RevtreeServer.builder(root).withoutLogin("benchmark").start()) {
+            byte[] message =
+                    GetRequest.newBuilder().setPath(units.path(0)).build().toByteArray();
+            Path body = Files.write(
+                    folder.resolve("body"),
+                    ByteBuffer.allocate(5 + message.length)
+                            .put((byte) 0)
+                            .putInt(message.length)
+                            .put(message)
+                            .array());
+            List<String> grpc = List.of(
+                    "-d",
+                    body.toString(),
+                    "-H",
+                    "content-type: application/grpc",
+                    "-H",
+                    "te: trailers",
+                    server.uri() + "/revtree.v1.Tree/Get");
             for (int rounds : List.of(WARMUP_ROUNDS, ROUNDS)) {
                 Side http = new Side();
                 Side own = new Side();
@@ -85,7 +104,8 @@ public class GrpcReads extends SideBySide {
     private static void load(String concurrency, List<String> request) {
         List<String> command = new ArrayList<>(List.of("h2load", "-n" + CALLS, concurrency));
         command.addAll(request);
-        try (InputStream out = new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream()) {
+        try (InputStream out =
+                new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream()) {
             String printed = new String(out.readAllBytes(), StandardCharsets.UTF_8);
             Matcher report = REPORT.matcher(printed);
             // A failed gRPC call has the status 200 too, but no data.

@@ -3,18 +3,19 @@ package io.revtree.benchmarks;
 import io.revtree.Commit;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
-import java.time.Duration;
 import io.revtree.benchmarks.proto.Fleet;
 import io.revtree.store.KvStore;
-import java.util.stream.Stream;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Timeout;
-import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Scope;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Timeout;
+
 /**
  * Asks a root with empty caches for the merge base of an old branch, on RocksDB. The branch has a commit from its first day and a new one.
  * Meanwhile, {@code main} has merged a short branch after every 100 commits. Calls and times include opening the tree.
@@ -44,8 +45,18 @@ public class OldBranches extends SideBySide {
 
     static Stream<Goal> goals() {
         return Stream.of(
-                new Goal("merge base of an old branch", "store calls", true, 100, figures -> figures.counter("OldBranches.mergeBase", "mostCalls")),
-                new Goal("its time", "ms", true, Double.NaN, figures -> figures.counter("OldBranches.mergeBase", "meanMillis")));
+                new Goal(
+                        "merge base of an old branch",
+                        "store calls",
+                        true,
+                        100,
+                        figures -> figures.counter("OldBranches.mergeBase", "mostCalls")),
+                new Goal(
+                        "its time",
+                        "ms",
+                        true,
+                        Double.NaN,
+                        figures -> figures.counter("OldBranches.mergeBase", "meanMillis")));
     }
 
     @Benchmark

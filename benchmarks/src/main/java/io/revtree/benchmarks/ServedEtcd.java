@@ -1,7 +1,5 @@
 package io.revtree.benchmarks;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Fork;
@@ -39,8 +39,8 @@ public class ServedEtcd extends SideBySide {
     private static final int CLIENTS = 32;
     private static final int ROUNDS = 4;
     private static final int BLOCK_MILLIS = 1_000;
-private static final int PAIR_WARMUP_MILLIS = 70_000;
-private static final int PAIR_BLOCK_MILLIS = 3_000;
+    private static final int PAIR_WARMUP_MILLIS = 70_000;
+    private static final int PAIR_BLOCK_MILLIS = 3_000;
 
     /** Size of a device as JSON. */
     private static final int VALUE_BYTES = 400;
@@ -54,7 +54,7 @@ private static final int PAIR_BLOCK_MILLIS = 3_000;
     public String etcd;
 
     /** Time under load before the comparison with the gateway. The server's compiler shares the processors with that load. */
-@Param("15")
+    @Param("15")
     public int warmupSeconds;
 
     private Path folder;
@@ -80,35 +80,42 @@ private static final int PAIR_BLOCK_MILLIS = 3_000;
     }
 
     static Stream<Goal> goals() {
-return Stream.of(
-goal("commits beside puts of etcd's gateway", "times", 0.4, "besideGateway", "commitRatio"),
-goal("reads beside those of the gateway", "times", 2, "besideGateway", "readRatio"),
-goal("commits", "commits/s", Double.NaN, "besideGateway", "commits"),
-goal("longest of these", "ms", Double.NaN, "besideGateway", "longestCommitMillis"),
-goal("commits of one field of one node", "commits/s", Double.NaN, "besideGateway", "oneNodeCommits"),
-goal("longest of these", "ms", Double.NaN, "besideGateway", "longestOneNodeMillis"),
-goal("reads", "reads/s", Double.NaN, "besideGateway", "reads"),
-goal("two servers beside one", "times", 0.8, "twoServers", "ratio"),
-goal("their longest commit", "ms", 500, "twoServers", "longestMillis"));
-}
+        return Stream.of(
+                goal("commits beside puts of etcd's gateway", "times", 0.4, "besideGateway", "commitRatio"),
+                goal("reads beside those of the gateway", "times", 2, "besideGateway", "readRatio"),
+                goal("commits", "commits/s", Double.NaN, "besideGateway", "commits"),
+                goal("longest of these", "ms", Double.NaN, "besideGateway", "longestCommitMillis"),
+                goal("commits of one field of one node", "commits/s", Double.NaN, "besideGateway", "oneNodeCommits"),
+                goal("longest of these", "ms", Double.NaN, "besideGateway", "longestOneNodeMillis"),
+                goal("reads", "reads/s", Double.NaN, "besideGateway", "reads"),
+                goal("two servers beside one", "times", 0.8, "twoServers", "ratio"),
+                goal("their longest commit", "ms", 500, "twoServers", "longestMillis"));
+    }
 
-private static Goal goal(String what, String unit, double bound, String benchmark, String counter) {
-return new Goal("server on etcd, 32 clients: " + what, unit, unit.equals("ms"), bound, figures -> figures.counter("ServedEtcd." + benchmark, counter));
-}
+    private static Goal goal(String what, String unit, double bound, String benchmark, String counter) {
+        return new Goal(
+                "server on etcd, 32 clients: " + what,
+                unit,
+                unit.equals("ms"),
+                bound,
+                figures -> figures.counter("ServedEtcd." + benchmark, counter));
+    }
 
-@Setup(Level.Iteration)
+    @Setup(Level.Iteration)
     public void fill() throws IOException, InterruptedException {
         folder = FreshStore.newFolder();
         engine = EngineStore.open(etcd);
         run("demo", folder.resolve("demo").toString());
         run("schema", "--no-rules", "--store", "rocksdb:" + folder.resolve("demo/store"));
         run("copy", "--from", "rocksdb:" + folder.resolve("demo/store"), "--to", engine.url());
-}
+    }
 
-private InetSocketAddress serve() throws IOException {
-Process server = revtree("serve", "--store", engine.url(), "--listen", "127.0.0.1:0", "--no-login")
-                .redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("requests.log").toFile())).start();
-servers.add(server);
+    private InetSocketAddress serve() throws IOException {
+        Process server = revtree("serve", "--store", engine.url(), "--listen", "127.0.0.1:0", "--no-login")
+                .redirectError(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve("requests.log").toFile()))
+                .start();
+        servers.add(server);
         String url = server.inputReader(StandardCharsets.UTF_8).readLine();
         if (url == null) {
             throw new IllegalStateException("revtree serve did not start; see " + folder.resolve("requests.log"));
@@ -139,15 +146,15 @@ servers.add(server);
     @TearDown(Level.Iteration)
     public void drop() throws InterruptedException {
         for (Process server : servers) {
-server.waitFor();
-}
+            server.waitFor();
+        }
         engine.close();
         FreshStore.delete(folder);
     }
 
     @Benchmark
     public void besideGateway(Rates rates) throws IOException {
-InetSocketAddress served = serve();
+        InetSocketAddress served = serve();
         HttpLoad reads = new HttpLoad(served, i -> HttpLoad.request("GET", DEVICES.get(0), "", ""));
         HttpLoad commits = new HttpLoad(served, i -> patch(DEVICES.get((int) (i % DEVICES.size())), "a" + i));
         HttpLoad oneNode = new HttpLoad(served, i -> patch(DEVICES.get(0), "b" + i));
@@ -180,44 +187,49 @@ InetSocketAddress served = serve();
     }
 
     /** Two servers with half of the clients each, beside one with all. */
-@State(Scope.Thread)
-@AuxCounters(AuxCounters.Type.EVENTS)
-public static class Pair {
-public double perSecond;
-public double ratio;
-public double longestMillis;
-}
+    @State(Scope.Thread)
+    @AuxCounters(AuxCounters.Type.EVENTS)
+    public static class Pair {
+        public double perSecond;
+        public double ratio;
+        public double longestMillis;
+    }
 
-@Benchmark
-public void twoServers(Pair pair) throws IOException {
-try {
-List<InetSocketAddress> both = List.of(serve(), serve());
-List<HttpLoad> together = List.of(patches(both.get(0), 0, "a"), patches(both.get(1), 1, "a"));
-HttpLoad alone = patches(both.get(0), 0, "b");
-runTogether(together, PAIR_WARMUP_MILLIS);
-together.forEach(HttpLoad::reset);
-for (int round = 0; round < ROUNDS; round++) {
-alone.run(CLIENTS, PAIR_BLOCK_MILLIS);
-runTogether(together, PAIR_BLOCK_MILLIS);
-}
-pair.perSecond = together.stream().mapToDouble(HttpLoad::perSecond).sum();
-pair.ratio = pair.perSecond / alone.perSecond();
-pair.longestMillis = together.stream().mapToDouble(HttpLoad::longestMillis).max().orElseThrow();
-} finally {
-servers.forEach(Process::destroy);
-}
-}
+    @Benchmark
+    public void twoServers(Pair pair) throws IOException {
+        try {
+            List<InetSocketAddress> both = List.of(serve(), serve());
+            List<HttpLoad> together = List.of(patches(both.get(0), 0, "a"), patches(both.get(1), 1, "a"));
+            HttpLoad alone = patches(both.get(0), 0, "b");
+            runTogether(together, PAIR_WARMUP_MILLIS);
+            together.forEach(HttpLoad::reset);
+            for (int round = 0; round < ROUNDS; round++) {
+                alone.run(CLIENTS, PAIR_BLOCK_MILLIS);
+                runTogether(together, PAIR_BLOCK_MILLIS);
+            }
+            pair.perSecond = together.stream().mapToDouble(HttpLoad::perSecond).sum();
+            pair.ratio = pair.perSecond / alone.perSecond();
+            pair.longestMillis =
+                    together.stream().mapToDouble(HttpLoad::longestMillis).max().orElseThrow();
+        } finally {
+            servers.forEach(Process::destroy);
+        }
+    }
 
-/** Returns patches of every second device. */
-private static HttpLoad patches(InetSocketAddress server, int first, String prefix) {
-return new HttpLoad(server, i -> patch(DEVICES.get((int) ((first + 2 * i) % DEVICES.size())), prefix + i));
-}
+    /** Returns patches of every second device. */
+    private static HttpLoad patches(InetSocketAddress server, int first, String prefix) {
+        return new HttpLoad(server, i -> patch(DEVICES.get((int) ((first + 2 * i) % DEVICES.size())), prefix + i));
+    }
 
-private static void runTogether(List<HttpLoad> loads, int millis) {
-loads.stream().map(load -> CompletableFuture.runAsync(() -> load.run(CLIENTS / loads.size(), millis), run -> new Thread(run).start())).toList().forEach(CompletableFuture::join);
-}
+    private static void runTogether(List<HttpLoad> loads, int millis) {
+        loads.stream()
+                .map(load -> CompletableFuture.runAsync(
+                        () -> load.run(CLIENTS / loads.size(), millis), run -> new Thread(run).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
 
-private static String patch(String device, String version) {
+    private static String patch(String device, String version) {
         return HttpLoad.request(
                 "PATCH", device, "application/merge-patch+json", "{\"firmware_version\": \"" + version + "\"}");
     }

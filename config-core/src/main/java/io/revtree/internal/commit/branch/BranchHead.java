@@ -18,18 +18,19 @@ public final class BranchHead {
 
     private final boolean isClaimed;
 
-/** Creates the head that a draft leads to. */
-BranchHead(HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
-this(ref.value(), false, ref, commit, tree, skipChain);
-}
+    /** Creates the head that a draft leads to. */
+    BranchHead(HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
+        this(ref.value(), false, ref, commit, tree, skipChain);
+    }
 
-/** Creates a head that was read from the store. */
-BranchHead(byte[] value, HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
-this(value, HeadRef.isClaimed(value), ref, commit, tree, skipChain);
-}
+    /** Creates a head that was read from the store. */
+    BranchHead(byte[] value, HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
+        this(value, HeadRef.isClaimed(value), ref, commit, tree, skipChain);
+    }
 
-private BranchHead(byte[] value, boolean isClaimed, HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
-this.isClaimed = isClaimed;
+    private BranchHead(
+            byte[] value, boolean isClaimed, HeadRef ref, CommitObject commit, Tree tree, SkipChain skipChain) {
+        this.isClaimed = isClaimed;
         this.value = value;
         this.ref = ref;
         this.commit = commit;
@@ -53,11 +54,11 @@ this.isClaimed = isClaimed;
     }
 
     /** Returns whether the ref has the mark of a writer that has the turn. */
-boolean isClaimed() {
-return isClaimed;
-}
+    boolean isClaimed() {
+        return isClaimed;
+    }
 
-/** Returns the decoded value of the ref. */
+    /** Returns the decoded value of the ref. */
     HeadRef ref() {
         return ref;
     }

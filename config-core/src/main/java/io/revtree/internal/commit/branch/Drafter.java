@@ -365,8 +365,7 @@ final class Drafter {
         CommitObject first =
                 CommitObject.write(next.tree().id(), next.schema(), List.of(), 0, repository.now(), info, null, batch);
         HeadRef head = base.ref().rebornAt(first);
-        return new Draft(
-                base, new BranchHead(head, first, next.tree(), SkipChain.of(first)), batch, false, null);
+        return new Draft(base, new BranchHead(head, first, next.tree(), SkipChain.of(first)), batch, false, null);
     }
 
     /** @param merged the second parent; null for none */
@@ -388,8 +387,7 @@ final class Drafter {
                 batch);
         // This is the head that the branch gets when the draft lands.
         HeadRef head = base.ref().at(commit);
-        return new Draft(
-                base, new BranchHead(head, commit, tree, skipTarget.nearer(commit)), batch, false, null);
+        return new Draft(base, new BranchHead(head, commit, tree, skipTarget.nearer(commit)), batch, false, null);
     }
 
     private static Draft fastForward(BranchHead base, BranchUpdate.FastForward forward) {

@@ -134,7 +134,9 @@ public final class SideBranch<S> {
         checkFormat();
         try {
             Branch written = branch.get();
-return new HeadReader(repository(), name).read(written == null ? null : written.head()).tree();
+            return new HeadReader(repository(), name)
+                    .read(written == null ? null : written.head())
+                    .tree();
         } catch (RevisionNotFoundException e) {
             return null;
         } catch (CorruptObjectException e) {

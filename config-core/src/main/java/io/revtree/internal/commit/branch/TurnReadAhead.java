@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TurnReadAhead {
 
-    private static final int WRITTEN_MAX = 256;
-    private static final long WRITTEN_BYTES_MAX = 1 << 20;
+    private static final int WRITTEN_MAX = 1_024;
+    private static final long WRITTEN_BYTES_MAX = 2 << 20;
     private static final long KEPT_BYTES_MAX = 8 << 20;
     private static final int ANNOUNCED_MAX = 4_096;
 
@@ -48,6 +48,9 @@ final class TurnReadAhead {
 
     private long aheadBytes;
     private boolean busy;
+
+    /** The last commit of the last own turn, whose announcement stays in the queue until the next turn has ended. */
+    private @Nullable BlobId ownLast;
 
     private record Read(List<BlobId> ids, long bytes) {}
 
@@ -84,6 +87,7 @@ final class TurnReadAhead {
             made.put(draft.next().commit().id(), draft.next().commit());
         }
         CommitObject last = drafts.get(drafts.size() - 1).next().commit();
+        ownLast = last.id();
         List<BlobId> written = skipChain(last, made::get);
         written.addAll(reachable(last.root(), blobs.keySet(), level -> blobs, WRITTEN_BYTES_MAX));
         return List.copyOf(written.subList(0, Math.min(written.size(), WRITTEN_MAX)));
@@ -95,7 +99,7 @@ final class TurnReadAhead {
      * @param isNext whether the present turn is the last one before that of this writer
      */
     void saw(List<BlobId> written, boolean isNext) {
-        if (!busy || written.isEmpty()) {
+        if (!busy || written.isEmpty() || written.get(0).equals(ownLast)) {
             return;
         }
         if (announced.size() < ANNOUNCED_MAX) {

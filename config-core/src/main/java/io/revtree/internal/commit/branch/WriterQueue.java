@@ -26,10 +26,10 @@ final class WriterQueue {
     /** Time in which all writers should have had a turn. */
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(720);
 
-    private static final long SLICE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SLICE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** The limit of a quick writer: its slice, and time for pauses of its process. */
-    private static final long LIMIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(350);
+    private static final long LIMIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(450);
 
     private static final long LIMIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
@@ -149,8 +149,10 @@ final class WriterQueue {
     long pollNanos() {
         if (position() == 1) {
             long distance = Math.abs(sliceEndNanos() - SystemCalls.nanoTime());
-            long longest = POLL_NANOS_PER_POSITION + distance / 32;
-            return Math.max(POLL_NANOS_MIN, Math.min(distance / 4, Math.min(longest, POLL_NANOS_MAX)));
+            // The longer a turn has lasted, the less likely it is to end early.
+            long lasted = Math.min(SystemCalls.nanoTime() - turnSeenNanos, SLICE_NANOS_MAX);
+            long longest = Math.max(POLL_NANOS_PER_POSITION, lasted / 4) + distance / 32;
+            return Math.max(POLL_NANOS_MIN, Math.min(distance / 2, Math.min(longest, POLL_NANOS_MAX)));
         }
         int positions = Math.min(position() - 1, Math.max(3, queue.writers().size() / 5));
         return Math.min(positions * POLL_NANOS_PER_POSITION, POLL_NANOS_MAX);

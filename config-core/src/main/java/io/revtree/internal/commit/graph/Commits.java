@@ -59,7 +59,7 @@ public final class Commits {
     private final ObjectReader reader;
     private final HistoryCutsSource source;
     private final Map<BlobId, CommitObject> unpublished;
- private volatile Supplier<Shortcuts> shortcuts;
+    private volatile Supplier<Shortcuts> shortcuts;
 
     /** Finds commits in a store, in the history that the cuts leave. */
     public Commits(KvStore store, ObjectReader reader, HistoryCutsSource source) {
@@ -67,22 +67,27 @@ public final class Commits {
     }
 
     private Commits(
-            KvStore store, ObjectReader reader, HistoryCutsSource source, Map<BlobId, CommitObject> unpublished, Supplier<Shortcuts> shortcuts) {
+            KvStore store,
+            ObjectReader reader,
+            HistoryCutsSource source,
+            Map<BlobId, CommitObject> unpublished,
+            Supplier<Shortcuts> shortcuts) {
         this.store = store;
         this.reader = reader;
         this.source = source;
         this.unpublished = unpublished;
-this.shortcuts = shortcuts; }
+        this.shortcuts = shortcuts;
+    }
 
-/** Lets searches take the shortcuts of an index, which can only be opened after these commits. */
-public void useShortcuts(Supplier<Shortcuts> ofIndex) {
-shortcuts = ofIndex;
-}
+    /** Lets searches take the shortcuts of an index, which can only be opened after these commits. */
+    public void useShortcuts(Supplier<Shortcuts> ofIndex) {
+        shortcuts = ofIndex;
+    }
 
-/** Returns the shortcuts for one walk. */
-Shortcuts shortcuts() {
-return shortcuts.get();
-}
+    /** Returns the shortcuts for one walk. */
+    Shortcuts shortcuts() {
+        return shortcuts.get();
+    }
 
     /** Returns these commits and some that are not in the store yet. */
     public Commits with(Map<BlobId, CommitObject> more) {
@@ -265,21 +270,22 @@ return shortcuts.get();
      * cut.
      */
     public boolean descendsFrom(CommitObject newer, CommitObject older) {
-        return isFirstParentAncestor(older, newer) || search(() -> {
-PaintedWalk<Boolean> isReached = new PaintedWalk<>(this, Boolean::logicalOr);
-isReached.paint(newer, true);
-isReached.paint(older, false);
-Map.Entry<CommitObject, Boolean> next = isReached.take();
-while (!next.getKey().id().equals(older.id())) {
-isReached.paintOnwards(next.getKey(), true);
-next = isReached.take();
-}
-return next.getValue();
-});
+        return isFirstParentAncestor(older, newer)
+                || search(() -> {
+                    PaintedWalk<Boolean> isReached = new PaintedWalk<>(this, Boolean::logicalOr);
+                    isReached.paint(newer, true);
+                    isReached.paint(older, false);
+                    Map.Entry<CommitObject, Boolean> next = isReached.take();
+                    while (!next.getKey().id().equals(older.id())) {
+                        isReached.paintOnwards(next.getKey(), true);
+                        next = isReached.take();
+                    }
+                    return next.getValue();
+                });
     }
 
     /** Returns whether one of these commits is {@code older} or descends from it. It takes no shortcuts, since collections rely on it. */
-public boolean anyDescendsFrom(Collection<CommitObject> these, CommitObject older) {
+    public boolean anyDescendsFrom(Collection<CommitObject> these, CommitObject older) {
         return search(() -> {
             Iterator<CommitObject> walk = new CommitIterator(this, these);
             while (walk.hasNext()) {

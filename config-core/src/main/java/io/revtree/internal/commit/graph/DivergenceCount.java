@@ -2,8 +2,6 @@ package io.revtree.internal.commit.graph;
 
 import io.revtree.Divergence;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /** Count of the commits that only one of two commits descends from. For a single use by one thread. */
 public final class DivergenceCount {

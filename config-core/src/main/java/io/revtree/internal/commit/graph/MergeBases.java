@@ -1,11 +1,8 @@
 package io.revtree.internal.commit.graph;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * Finds the merge bases of two commits: their common ancestors, over all parents, that no other common ancestor

@@ -1,11 +1,9 @@
 package io.revtree.internal.commit.graph;
 
+import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
-import io.revtree.store.BlobId;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The search for the commits that merges bring. */
@@ -54,7 +52,9 @@ public final class MergedCommits {
             walk.paint(line.get(i), i);
             times[i] = line.get(i).time();
         }
-        for (int visits = 0; visits < VISITS_MAX && walk.count(last) < walk.waiting().size(); visits++) {
+        for (int visits = 0;
+                visits < VISITS_MAX && walk.count(last) < walk.waiting().size();
+                visits++) {
             Map.Entry<CommitObject, Integer> newest = walk.take();
             CommitObject commit = newest.getKey();
             int position = newest.getValue();
@@ -62,7 +62,9 @@ public final class MergedCommits {
                 walk.paintOnwards(commit, position);
             } else {
                 walk.paintParents(commit, position);
-                times[position] = commits.cuts().at(commit.id()) == null ? Math.min(times[position], commit.time()) : Long.MIN_VALUE;
+                times[position] = commits.cuts().at(commit.id()) == null
+                        ? Math.min(times[position], commit.time())
+                        : Long.MIN_VALUE;
             }
         }
         walk.waiting().values().forEach(position -> times[position] = Long.MIN_VALUE);

@@ -1,12 +1,12 @@
 package io.revtree.internal.commit.graph;
 
-import java.util.function.BinaryOperator;
 import io.revtree.store.BlobId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * A walk over all parents that tells which of its starting points reach each commit. Paint runs from commits to their parents, in the order
@@ -66,7 +66,9 @@ final class PaintedWalk<P> {
 
     /** Does the same, but may pass over ancestors that no other paint can reach, because they are newer than all commits that have one. */
     void paintOnwards(CommitObject commit, P paint) {
-        BlobId id = count(paint) == waiting.size() ? null : shortcuts.from(commit, () -> timeOfOther(paint), commits.cuts());
+        BlobId id = count(paint) == waiting.size()
+                ? null
+                : shortcuts.from(commit, () -> timeOfOther(paint), commits.cuts());
         CommitObject far = id == null ? null : commits.find(id);
         if (far != null && far.sequence() < commit.sequence()) {
             paint(far, paint);
@@ -76,6 +78,11 @@ final class PaintedWalk<P> {
     }
 
     private long timeOfOther(P paint) {
-        return waiting.entrySet().stream().filter(entry -> !entry.getValue().equals(paint)).findFirst().orElseThrow().getKey().time();
+        return waiting.entrySet().stream()
+                .filter(entry -> !entry.getValue().equals(paint))
+                .findFirst()
+                .orElseThrow()
+                .getKey()
+                .time();
     }
 }

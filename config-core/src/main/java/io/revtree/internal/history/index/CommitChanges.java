@@ -1,11 +1,10 @@
 package io.revtree.internal.history.index;
 
-import io.revtree.internal.commit.graph.Commits;
-import java.util.stream.LongStream;
-import io.revtree.internal.commit.graph.MergedCommits;
-import io.revtree.PrunedRevisionException;
 import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.graph.MergedCommits;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.node.TreeContext;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ record CommitChanges(List<BlobId> commits, List<RecentChanges.Change> each) {
         while (changes.each.size() < span.size()) {
             RecentChanges.Change change = recent.take(next);
             if (change == null) {
-                changes.compare(line(repository, next, span.sequence() - span.size()), repository);
+                changes.compare(line(repository, next, span.sequence() - span.size()), repository, recent);
                 break;
             }
             next = change.parent();
@@ -47,23 +47,25 @@ record CommitChanges(List<BlobId> commits, List<RecentChanges.Change> each) {
     }
 
     /** Returns the {@link ChangedPathHashes} of each commit. */
-List<int[]> places() {
-return each.stream().map(RecentChanges.Change::places).toList();
-}
+    List<int[]> places() {
+        return each.stream().map(RecentChanges.Change::places).toList();
+    }
 
-/** Returns the oldest time among each commit and those that it has merged; none if some of these cannot be read. */
-List<Long> times(Commits history) {
-if (each.stream().noneMatch(RecentChanges.Change::isMerge)) {
-return each.stream().map(RecentChanges.Change::time).toList();
-}
-try {
-return LongStream.of(MergedCommits.oldestTimes(history, history.readAll(commits))).boxed().toList();
-} catch (CorruptObjectException | PrunedRevisionException gone) {
-return List.of();
-}
-}
+    /** Returns the oldest time among each commit and those that it has merged; none if some of these cannot be read. */
+    List<Long> times(Commits history) {
+        if (each.stream().noneMatch(RecentChanges.Change::isMerge)) {
+            return each.stream().map(RecentChanges.Change::time).toList();
+        }
+        try {
+            return LongStream.of(MergedCommits.oldestTimes(history, history.readAll(commits)))
+                    .boxed()
+                    .toList();
+        } catch (CorruptObjectException | PrunedRevisionException gone) {
+            return List.of();
+        }
+    }
 
-/** Returns a commit and its own first parents down to a sequence. */
+    /** Returns a commit and its own first parents down to a sequence. */
     private static List<CommitObject> line(Repository repository, BlobId newest, long lowest) {
         CommitObject at = repository.commits().read(newest);
         Iterator<CommitObject> walk = repository.commits().firstParents(at, lowest, at.sequence() - lowest);
@@ -79,17 +81,26 @@ return List.of();
         return line;
     }
 
-    /** Adds the changes of all commits of a line but the last, by comparing their trees. */
-    private void compare(List<CommitObject> line, Repository repository) {
+    /** Adds the changes of all commits of a line but the last, by comparing the trees of those that other processes have made. */
+    private void compare(List<CommitObject> line, Repository repository, RecentChanges recent) {
         // The schema of a descendant has all that those before it have.
         TreeContext context = repository.context(line.get(0).schema());
         List<Integer> indexes = IntStream.range(0, line.size() - 1).boxed().toList();
-        List<int @Nullable []> found =
-                context.reader().together(indexes, i -> between(context, line.get(i + 1), line.get(i)));
+        List<RecentChanges.@Nullable Change> own = new ArrayList<>();
+        indexes.forEach(i -> own.add(recent.take(line.get(i).id())));
+        List<RecentChanges.@Nullable Change> found = context.reader().together(indexes, i -> {
+            RecentChanges.Change known = own.get(i);
+            return known != null
+                    ? known
+                    : RecentChanges.Change.of(line.get(i), between(context, line.get(i + 1), line.get(i)));
+        });
         for (int i : indexes) {
-            int[] known = found.get(i);
+            RecentChanges.Change known = found.get(i);
             commits.add(line.get(i + 1).id());
-            each.add(RecentChanges.Change.of(line.get(i), known != null ? known : alone(context, line.get(i + 1), line.get(i))));
+            each.add(
+                    known != null
+                            ? known
+                            : RecentChanges.Change.of(line.get(i), alone(context, line.get(i + 1), line.get(i))));
         }
     }
 

@@ -1,18 +1,18 @@
 package io.revtree.internal.history.index;
 
-import java.util.function.LongPredicate;
-import java.util.BitSet;
-import io.revtree.store.BlobId;
-import io.revtree.internal.tree.diff.ChangedPathHashes;
-import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.CorruptObjectException;
-import java.util.function.Function;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
-import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.graph.Shortcuts;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.diff.ChangedPathHashes;
+import io.revtree.store.BlobId;
+import java.util.BitSet;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Searches in one state of the index of history. Not thread-safe. */
 public final class IndexReader implements Shortcuts {
@@ -72,7 +72,10 @@ public final class IndexReader implements Shortcuts {
     /** Returns the id of the ancestor at {@link #floorBelow}, if no commit above it rolls another one back; null if that is not known. */
     public @Nullable BlobId floorWithoutRollbacks(CommitObject commit) {
         Span span = wholeSpan(commit);
-        return span != null && span.hasTimes() && span.partsWith(new int[] {ChangedPathHashes.ROLLBACK}).isEmpty()
+        return span != null
+                        && span.hasTimes()
+                        && span.partsWith(new int[] {ChangedPathHashes.ROLLBACK})
+                                .isEmpty()
                 ? span.commit(span.parts())
                 : null;
     }

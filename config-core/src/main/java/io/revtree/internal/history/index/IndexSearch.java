@@ -1,6 +1,5 @@
 package io.revtree.internal.history.index;
 
-import java.util.function.Function;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.tree.object.ObjectReader;
@@ -8,6 +7,7 @@ import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,13 @@ public final class IndexSearch {
     /** Newest first. The last item is an {@link End}, and no other. */
     private List<Item> items;
 
-    IndexSearch(IndexTree index, ObjectReader reader, SpanSizes sizes, HistoryCuts cuts, SpanName first, Function<Span, BitSet> matchingParts) {
+    IndexSearch(
+            IndexTree index,
+            ObjectReader reader,
+            SpanSizes sizes,
+            HistoryCuts cuts,
+            SpanName first,
+            Function<Span, BitSet> matchingParts) {
         this.index = index;
         this.reader = reader;
         this.sizes = sizes;
@@ -65,15 +71,16 @@ public final class IndexSearch {
     }
 
     /** Returns the first candidate or, if there is none, the {@link #end}. */
-BlobId firstOrEnd() {
-for (int round = 0; items.get(0) instanceof SpanName newest; round++) {
-// The first span brings those of all older history, any of which may have the candidate. Below them, one path leads to it.
-open(round == 1 ? front(SpanName.class) : List.of(newest));
-}
-return items.get(0) instanceof Candidate candidate ? candidate.commit() : end();
-}
+    BlobId firstOrEnd() {
+        for (int round = 0; items.get(0) instanceof SpanName newest; round++) {
+            // The first span brings those of all older history, any of which may have the candidate. Below them, one
+            // path leads to it.
+            open(round == 1 ? front(SpanName.class) : List.of(newest));
+        }
+        return items.get(0) instanceof Candidate candidate ? candidate.commit() : end();
+    }
 
-/** Returns the newest commit that the search has not covered, after {@link #next} has returned no candidates. */
+    /** Returns the newest commit that the search has not covered, after {@link #next} has returned no candidates. */
     public BlobId end() {
         return ((End) items.get(0)).commit();
     }

@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
 final class IndexUpdate {
 
     /** The budget of an update that completes the index. Only such an update replaces spans that lack times. */
-static final long COMPLETE = Long.MAX_VALUE;
+    static final long COMPLETE = Long.MAX_VALUE;
 
-/** New spans are committed when they take this much memory. */
+    /** New spans are committed when they take this much memory. */
     private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
 
     private final Repository repository;
     private final SideBranch<Tree> branch;
     private final SpanSizes sizes;
     private final RecentChanges recent;
-private final boolean renews;
+    private final boolean renews;
     private final Map<SpanName, Span> unwritten = new HashMap<>();
 
     /** The ids of first-parent ancestors by their sequence, as far as they were met. */
@@ -59,7 +59,7 @@ private final boolean renews;
         this.sizes = sizes;
         this.recent = recent;
         this.budget = budget;
-this.renews = budget == COMPLETE;
+        this.renews = budget == COMPLETE;
     }
 
     /**
@@ -132,24 +132,26 @@ this.renews = budget == COMPLETE;
 
     private @Nullable Span find(SpanName name) {
         Span made = unwritten.get(name);
-        return made != null ? made : stored(name); }
+        return made != null ? made : stored(name);
+    }
 
-private @Nullable Span stored(SpanName name) {
-Span span = index.get(name);
-return span != null && renews && !span.hasTimes() ? null : span;
-}
+    private @Nullable Span stored(SpanName name) {
+        Span span = index.get(name);
+        return span != null && renews && !span.hasTimes() ? null : span;
+    }
 
-/** Returns whether an older span's commit was collected. The cache may still have it, and would let its history be indexed in vain. */
-private boolean isCollected(SpanName name) {
-return name.sequence() < sizes.floor(line.lastKey()) && repository.store().readBlobs(List.of(name.commit())).isEmpty();
-}
+    /** Returns whether an older span's commit was collected. The cache may still have it, and would let its history be indexed in vain. */
+    private boolean isCollected(SpanName name) {
+        return name.sequence() < sizes.floor(line.lastKey())
+                && repository.store().readBlobs(List.of(name.commit())).isEmpty();
+    }
 
     private @Nullable Span ofCommits(SpanName name) {
         if (isCollected(name)) {
-return null;
-}
-CommitChanges changes;
-try {
+            return null;
+        }
+        CommitChanges changes;
+        try {
             changes = CommitChanges.of(name, repository, recent);
         } catch (CorruptObjectException | PrunedRevisionException gone) {
             return null;
@@ -165,7 +167,12 @@ try {
                 var unused = earlier(bottom, before);
             }
         }
-        return Span.of(name, changes.commits(), changes.places(), changes.times(repository.commits()), ancestors(sizes.below(name.sequence())));
+        return Span.of(
+                name,
+                changes.commits(),
+                changes.places(),
+                changes.times(repository.commits()),
+                ancestors(sizes.below(name.sequence())));
     }
 
     private @Nullable Span ofSpans(SpanName name) {
@@ -185,7 +192,7 @@ try {
             parts.add(new SpanName(size, sequences.get(part), commits.get(part)));
         }
         List<@Nullable Optional<Span>> stored = together(parts, part -> Optional.ofNullable(stored(part)));
-List<Long> times = new ArrayList<>();
+        List<Long> times = new ArrayList<>();
         List<int[]> hashes = new ArrayList<>();
         for (int part = 0; part < parts.size(); part++) {
             Optional<Span> read = stored.get(part);
@@ -197,11 +204,16 @@ List<Long> times = new ArrayList<>();
                 break; // history was pruned within this part
             }
             hashes.add(span.hashes());
-if (span.hasTimes()) {
-times.add(span.oldestTime());
-}
+            if (span.hasTimes()) {
+                times.add(span.oldestTime());
+            }
         }
-        return Span.of(name, commits.subList(0, hashes.size() + 1), hashes, times.size() == hashes.size() ? times : List.of(), List.of());
+        return Span.of(
+                name,
+                commits.subList(0, hashes.size() + 1),
+                hashes,
+                times.size() == hashes.size() ? times : List.of(),
+                List.of());
     }
 
     /** Returns the ancestors at descending sequences, up to the first one that is gone. */

@@ -1,15 +1,15 @@
 package io.revtree.internal.history.index;
 
-import io.revtree.internal.commit.graph.CommitObject;
-import java.util.stream.IntStream;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.Draft;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,10 @@ final class RecentChanges {
         static Change of(CommitObject commit, int[] places) {
             return new Change(
                     commit.parents().get(0),
-                    commit.rollsBack() == 0 ? places : IntStream.concat(IntStream.of(places), IntStream.of(ChangedPathHashes.ROLLBACK)).toArray(),
+                    commit.rollsBack() == 0
+                            ? places
+                            : IntStream.concat(IntStream.of(places), IntStream.of(ChangedPathHashes.ROLLBACK))
+                                    .toArray(),
                     commit.time(),
                     commit.parents().size() > 1);
         }

@@ -1,6 +1,5 @@
 package io.revtree.internal.history.index;
 
-import java.util.Collections;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.revtree.CorruptObjectException;
@@ -11,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -45,7 +45,8 @@ final class Span {
                 .setName(name.key())
                 .setCommits(join(commits))
                 .setPlaces(table(hashes))
-                .addAllTimes(times).setEarlier(join(earlier))
+                .addAllTimes(times)
+                .setEarlier(join(earlier))
                 .build());
     }
 
@@ -100,25 +101,25 @@ final class Span {
     }
 
     /** Returns whether the span records times and rollbacks, which those of release 0.3 do not. */
-boolean hasTimes() {
-return message.getTimesCount() == parts();
-}
+    boolean hasTimes() {
+        return message.getTimesCount() == parts();
+    }
 
-/** Returns the oldest time of all parts, of a span that {@link #hasTimes}. */
-long oldestTime() {
-return Collections.min(message.getTimesList());
-}
+    /** Returns the oldest time of all parts, of a span that {@link #hasTimes}. */
+    long oldestTime() {
+        return Collections.min(message.getTimesList());
+    }
 
-/** Returns the parts that may have, or may have merged, a commit that is not later than a time. */
-BitSet partsReaching(long time) {
-BitSet parts = new BitSet();
-for (int part = 0; part < parts(); part++) {
-parts.set(part, !hasTimes() || message.getTimes(part) <= time);
-}
-return parts;
-}
+    /** Returns the parts that may have, or may have merged, a commit that is not later than a time. */
+    BitSet partsReaching(long time) {
+        BitSet parts = new BitSet();
+        for (int part = 0; part < parts(); part++) {
+            parts.set(part, !hasTimes() || message.getTimes(part) <= time);
+        }
+        return parts;
+    }
 
-/** Returns the hashes of all parts, each once. */
+    /** Returns the hashes of all parts, each once. */
     int[] hashes() {
         int[] hashes = new int[entries()];
         int count = 0;

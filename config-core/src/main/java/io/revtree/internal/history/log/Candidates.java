@@ -1,10 +1,9 @@
 package io.revtree.internal.history.log;
 
-import io.revtree.internal.history.index.IndexReader;
 import io.revtree.ConfigException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.history.index.IndexReader;
 import io.revtree.internal.history.index.IndexSearch;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.revtree.internal.history.log;
 
-import io.revtree.internal.history.index.IndexReader;
 import io.revtree.ConfigPath;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.history.index.IndexReader;
 import io.revtree.internal.tree.diff.ChangeSearch;
 import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.node.Node;

@@ -43,9 +43,9 @@ public final class ChangedPathHashes {
     public static final int EVERYTHING = add(ROOT, WHOLE);
 
     /** The hash that marks a rollback commit in the index of history. It affects no path. */
-public static final int ROLLBACK = add(ROOT, WHOLE + 1);
+    public static final int ROLLBACK = add(ROOT, WHOLE + 1);
 
-private int[] hashes = new int[4];
+    private int[] hashes = new int[4];
     private int count;
 
     private ChangedPathHashes() {}

@@ -353,19 +353,22 @@ final class Chunk {
     }
 
     /** Returns how many entries from i on have the same keys and targets as those of another chunk on the same level from j on. */
-int equalEntries(int i, Chunk other, int j) {
-int from = entryFrom(i);
-int mismatch = Arrays.mismatch(stored, from, stored.length, other.stored, other.entryFrom(j), other.stored.length);
-int equalTo = mismatch < 0 ? stored.length : from + mismatch;
-int equal = 0;
-// The links stand apart from the entries.
-while (i + equal < count() && entryTo(i + equal) <= equalTo && (!isLinked(i + equal) || leadsToSame(i + equal, other, j + equal))) {
-equal++;
-}
-return equal;
-}
+    int equalEntries(int i, Chunk other, int j) {
+        int from = entryFrom(i);
+        int mismatch =
+                Arrays.mismatch(stored, from, stored.length, other.stored, other.entryFrom(j), other.stored.length);
+        int equalTo = mismatch < 0 ? stored.length : from + mismatch;
+        int equal = 0;
+        // The links stand apart from the entries.
+        while (i + equal < count()
+                && entryTo(i + equal) <= equalTo
+                && (!isLinked(i + equal) || leadsToSame(i + equal, other, j + equal))) {
+            equal++;
+        }
+        return equal;
+    }
 
-/** Returns whether entry i has this target already. */
+    /** Returns whether entry i has this target already. */
     boolean leadsTo(int i, EntryValue target) {
         byte[] inside = target.inside();
         if (inside == null) {

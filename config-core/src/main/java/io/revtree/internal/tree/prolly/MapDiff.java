@@ -156,22 +156,22 @@ public final class MapDiff<V extends LeafValue<V>> implements Iterator<Differenc
     }
 
     private @Nullable Difference<V> compare(ChunkCursor mine, ChunkCursor theirs) {
-int equal = mine.chunk().equalEntries(mine.index(), theirs.chunk(), theirs.index());
-if (equal > 0) {
-countInRun(null);
-mine.skip(equal);
-theirs.skip(equal);
-return null;
-}
+        int equal = mine.chunk().equalEntries(mine.index(), theirs.chunk(), theirs.index());
+        if (equal > 0) {
+            countInRun(null);
+            mine.skip(equal);
+            theirs.skip(equal);
+            return null;
+        }
         int order = mine.chunk().compareKeys(mine.index(), theirs.chunk(), theirs.index());
         if (order != 0) {
             return only(order < 0 ? mine : theirs, order < 0);
         }
         countInRun(null);
         Difference<V> found = new Difference<>(
-                        mine.chunk().key(mine.index()),
-                        loader.value(mine.chunk(), mine.index()),
-                        loader.value(theirs.chunk(), theirs.index()));
+                mine.chunk().key(mine.index()),
+                loader.value(mine.chunk(), mine.index()),
+                loader.value(theirs.chunk(), theirs.index()));
         mine.skip();
         theirs.skip();
         return found;

@@ -345,7 +345,9 @@ final class RetentionWalk {
         if (descents.size() >= PAIRS_MAX) {
             descents.clear();
         }
-        return descents.computeIfAbsent(new Pair(newer.id(), older.id()), pair -> history.isFirstParentAncestor(older, newer) || history.anyDescendsFrom(List.of(newer), older));
+        return descents.computeIfAbsent(
+                new Pair(newer.id(), older.id()),
+                pair -> history.isFirstParentAncestor(older, newer) || history.anyDescendsFrom(List.of(newer), older));
     }
 
     private boolean isFirstParentOnLine(CommitObject commit) {

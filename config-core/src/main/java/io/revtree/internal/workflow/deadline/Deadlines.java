@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.deadline;
 
-import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.Registration;
@@ -10,6 +9,7 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.ledger.Ledgers;
@@ -40,7 +40,8 @@ public final class Deadlines implements Workflow {
     private final Keeper keeper;
 
     /** Lets the commits of some branches have deadlines, and reports their rollbacks to the other workflows. */
-    public Deadlines(Repository repository, HistoryIndex history, Branches branches, Ledgers ledgers, List<Workflow> others) {
+    public Deadlines(
+            Repository repository, HistoryIndex history, Branches branches, Ledgers ledgers, List<Workflow> others) {
         this.repository = repository;
         this.records = new DeadlineRecords(repository);
         this.countdowns = new Countdowns(repository);

@@ -1,14 +1,12 @@
 package io.revtree.internal.workflow.deadline;
 
-import io.revtree.internal.tree.diff.ChangedPathHashes;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import io.revtree.ChangeKind;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.internal.check.secrets.SecretMerge;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.path.Tree;
@@ -17,6 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tree that a branch would have if some of its commits had not been made, as its difference from a real tree of the branch. Commits
@@ -41,7 +41,7 @@ final class Replay {
 
     private int @Nullable [] hashes;
 
-Replay(SecretMerge merger, Tree real, Tree imagined) {
+    Replay(SecretMerge merger, Tree real, Tree imagined) {
         this(merger, real, imagined, List.of());
     }
 
@@ -78,14 +78,17 @@ Replay(SecretMerge merger, Tree real, Tree imagined) {
     }
 
     /** Returns the {@link ChangedPathHashes} of which a commit has one if it meets the difference. */
-IntStream hashes() {
-if (hashes == null) {
-hashes = places.stream().flatMapToInt(place -> IntStream.of(ChangedPathHashes.affecting(real, place, !place.isRoot()))).distinct().toArray();
-}
-return IntStream.of(hashes);
-}
+    IntStream hashes() {
+        if (hashes == null) {
+            hashes = places.stream()
+                    .flatMapToInt(place -> IntStream.of(ChangedPathHashes.affecting(real, place, !place.isRoot())))
+                    .distinct()
+                    .toArray();
+        }
+        return IntStream.of(hashes);
+    }
 
-/** Returns whether a conflict can be one with the difference. */
+    /** Returns whether a conflict can be one with the difference. */
     boolean isMetBy(Conflict conflict) {
         ConfigPath path = ConfigPath.parse(conflict.path());
         return withLists.contains(path) || isMetBy(path, conflict.field().isEmpty());

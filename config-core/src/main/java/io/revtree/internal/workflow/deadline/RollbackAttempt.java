@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.deadline;
 
-import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.Violation;
@@ -16,6 +15,7 @@ import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.workflow.records.RecordIds;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class RollbackAttempt implements CommitAttempt {
     private static final int BEHIND_MAX = 100;
 
     private final Repository repository;
-private final HistoryIndex history;
+    private final HistoryIndex history;
     private final DeadlineRecords records;
     private final Branch branch;
     private final Entry entry;
@@ -39,10 +39,16 @@ private final HistoryIndex history;
     private volatile boolean isMerged;
     private volatile long absentAt;
 
-    RollbackAttempt(Repository repository, HistoryIndex history, DeadlineRecords records, Branch branch, Entry entry, CommitObject target) {
+    RollbackAttempt(
+            Repository repository,
+            HistoryIndex history,
+            DeadlineRecords records,
+            Branch branch,
+            Entry entry,
+            CommitObject target) {
         this.repository = repository;
         this.history = history;
-this.records = records;
+        this.records = records;
         this.branch = branch;
         this.entry = entry;
         this.target = target;
@@ -116,7 +122,8 @@ this.records = records;
         RollbackTree tree = replayed;
         replayed = null; // one that throws is half advanced
         if (tree == null || !tree.advanceTo(head)) {
-            tree = new RollbackTree(repository, history, branch, target, head.commit().schema());
+            tree = new RollbackTree(
+                    repository, history, branch, target, head.commit().schema());
             boolean unused = tree.advanceTo(head);
         }
         replayed = tree;

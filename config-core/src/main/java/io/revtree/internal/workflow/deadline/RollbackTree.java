@@ -1,9 +1,5 @@
 package io.revtree.internal.workflow.deadline;
 
-import java.util.function.LongPredicate;
-import io.revtree.internal.history.index.HistoryIndex;
-import io.revtree.internal.history.index.IndexReader;
-import java.util.stream.LongStream;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.MergePolicy;
@@ -16,6 +12,8 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.history.index.IndexReader;
 import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.merge.MergeSettings;
@@ -32,7 +30,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RollbackTree {
     private final Repository repository;
-private final HistoryIndex history;
+    private final HistoryIndex history;
     private final Branch branch;
     private final CommitObject target;
     private final BlobId schema;
@@ -64,9 +64,9 @@ private final HistoryIndex history;
     private final Set<Long> rolledBack = new HashSet<>();
 
     /** The sequences of the commits that did so. */
-private final Set<Long> rollbacks = new HashSet<>();
+    private final Set<Long> rollbacks = new HashSet<>();
 
-private final Set<Long> skipped = new HashSet<>();
+    private final Set<Long> skipped = new HashSet<>();
     private final Listing stays = new Listing();
     private Map<BlobId, BranchHead> drafts = Map.of();
     private Commits commits;
@@ -85,7 +85,7 @@ private final Set<Long> skipped = new HashSet<>();
     RollbackTree(Repository repository, HistoryIndex history, Branch branch, CommitObject target, BlobId schema) {
         this.repository = repository;
         this.history = history;
-this.branch = branch;
+        this.branch = branch;
         this.target = target;
         this.schema = schema;
         this.types = repository.storedContext(schema);
@@ -136,12 +136,14 @@ this.branch = branch;
                     }
                     rollbacks.add(commit.sequence());
                     rolledBack.add(commit.rollsBack());
-                    start = Math.min(start, commit.rollsBack() - 1); } }
-if (line.size() == 1) {
-break; // all older commits were pruned
-}
-batches.add(first);
-first = line.get(0);
+                    start = Math.min(start, commit.rollsBack() - 1);
+                }
+            }
+            if (line.size() == 1) {
+                break; // all older commits were pruned
+            }
+            batches.add(first);
+            first = line.get(0);
         }
         // 2. Go forward.
         if (from == null) {
@@ -226,11 +228,18 @@ first = line.get(0);
         // The changes of a batch are read together. Their verdicts hold until a commit alters the difference.
         List<Integer> steps = IntStream.range(1, line.size()).boxed().toList();
         Replay judgedBy = without;
-        var verdicts = repository.reader().together(steps, i -> mayMeet.test(line.get(i).sequence()) && meets(line.get(i - 1), line.get(i)));
+        var verdicts = repository
+                .reader()
+                .together(steps, i -> mayMeet.test(line.get(i).sequence()) && meets(line.get(i - 1), line.get(i)));
         LongPredicate mayMeetNow = mayMeet;
         for (int i : steps) {
             Replay before = without;
-            replay(line.get(i - 1), line.get(i), without == judgedBy ? !Boolean.FALSE.equals(verdicts.get(i - 1)) : mayMeetNow.test(line.get(i).sequence()));
+            replay(
+                    line.get(i - 1),
+                    line.get(i),
+                    without == judgedBy
+                            ? !Boolean.FALSE.equals(verdicts.get(i - 1))
+                            : mayMeetNow.test(line.get(i).sequence()));
             mayMeetNow = without == before ? mayMeetNow : index.mayChange(newest, this::hashes);
         }
     }
@@ -240,7 +249,9 @@ first = line.get(0);
     }
 
     private int[] hashes() {
-        return IntStream.concat(Objects.requireNonNull(without).hashes(), with == null ? IntStream.empty() : with.hashes()).toArray();
+        return IntStream.concat(
+                        Objects.requireNonNull(without).hashes(), with == null ? IntStream.empty() : with.hashes())
+                .toArray();
     }
 
     private void replay(CommitObject parent, CommitObject commit, boolean mayMeet) {

@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.deadline;
 
-import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.ConfigException;
 import io.revtree.FaultKind;
 import io.revtree.TransactionId;
@@ -16,6 +15,7 @@ import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.records.RecordIds;
@@ -43,7 +43,7 @@ final class Settler {
     private static final int TEXT_CHARS_MAX = 500;
 
     private final Repository repository;
-private final HistoryIndex history;
+    private final HistoryIndex history;
     private final DeadlineRecords records;
     private final Countdowns countdowns;
     private final Branches branches;
@@ -51,7 +51,9 @@ private final HistoryIndex history;
     private final List<Workflow> others;
     private final Endings endings;
 
-    Settler(Repository repository, HistoryIndex history,
+    Settler(
+            Repository repository,
+            HistoryIndex history,
             DeadlineRecords records,
             Countdowns countdowns,
             Branches branches,
@@ -60,7 +62,7 @@ private final HistoryIndex history;
             Endings endings) {
         this.repository = repository;
         this.history = history;
-this.records = records;
+        this.records = records;
         this.countdowns = countdowns;
         this.branches = branches;
         this.ledgers = ledgers;
@@ -156,7 +158,8 @@ this.records = records;
                 return entry;
             }
             CommitObject target = commit(entry);
-            attempt = new RollbackAttempt(repository, history, records, branches.open(entry.getBranch()), entry, target);
+            attempt =
+                    new RollbackAttempt(repository, history, records, branches.open(entry.getBranch()), entry, target);
             // A rollback is never refused for the memory of the request that asks for it.
             CommitObject result = WorkMemory.call(null, attempt::run);
             if (result == null) {
