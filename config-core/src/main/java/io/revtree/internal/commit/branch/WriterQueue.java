@@ -26,10 +26,13 @@ final class WriterQueue {
     /** Time in which all writers should have had a turn. */
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(720);
 
-    private static final long SLICE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SLICE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Two writers wait no longer with this slice than three with the usual one, and hand over half as often. */
+    private static final long PAIR_SLICE_NANOS = 2 * SLICE_NANOS_MAX;
 
     /** The limit of a quick writer: its slice, and time for pauses of its process. */
-    private static final long LIMIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(450);
+    private static final long LIMIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(350);
 
     private static final long LIMIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
@@ -128,8 +131,8 @@ final class WriterQueue {
 
     /** Returns the time at which the present turn should end, once a commit has landed in it. */
     long sliceEndNanos() {
-        return turnSeenNanos
-                + Math.min(SLICE_NANOS_MAX, ROUND_NANOS / queue.writers().size());
+        int writers = queue.writers().size();
+        return turnSeenNanos + (writers == 2 ? PAIR_SLICE_NANOS : Math.min(SLICE_NANOS_MAX, ROUND_NANOS / writers));
     }
 
     /** Returns the time at which the present turn ends in any case. */
@@ -150,8 +153,8 @@ final class WriterQueue {
         if (position() == 1) {
             long distance = Math.abs(sliceEndNanos() - SystemCalls.nanoTime());
             // The longer a turn has lasted, the less likely it is to end early.
-            long lasted = Math.min(SystemCalls.nanoTime() - turnSeenNanos, SLICE_NANOS_MAX);
-            long longest = Math.max(POLL_NANOS_PER_POSITION, lasted / 4) + distance / 32;
+            long lasted = Math.min(SystemCalls.nanoTime() - turnSeenNanos, PAIR_SLICE_NANOS);
+            long longest = Math.max(POLL_NANOS_PER_POSITION, lasted / 8) + distance / 32;
             return Math.max(POLL_NANOS_MIN, Math.min(distance / 2, Math.min(longest, POLL_NANOS_MAX)));
         }
         int positions = Math.min(position() - 1, Math.max(3, queue.writers().size() / 5));
