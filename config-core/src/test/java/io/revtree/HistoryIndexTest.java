@@ -138,6 +138,25 @@ class HistoryIndexTest {
     }
 
     @Test
+    void aRollbackDoesNotTrustASpanWhosePlacesAnEarlierReleaseHasReplaced() {
+        try (ConfigRoot root = builder(store, SMALL).create(Sample.base())) {
+            String before = Sample.version(root, "4");
+            ConfigBranch waiting = root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)));
+            Sample.set(waiting, "4", "first");
+            String first = root.head().commit().id().toString();
+            Sample.set(waiting, "4", "second");
+            commit(root, 10);
+            root.confirmations().rollback(first);
+            commit(root, 10);
+            IndexedStores.blurPlaces(store);
+
+            root.confirmations().rollback(null);
+
+            assertThat(Sample.version(root, "4")).isEqualTo(before);
+        }
+    }
+
+    @Test
     void aWriterDoesNotIndexCollectedHistoryThatItsCacheStillHas() {
         FaultyStore counting = FaultyStore.over(store, 1);
         try (ConfigRoot root = builder(counting, SMALL).create(Sample.base())) {

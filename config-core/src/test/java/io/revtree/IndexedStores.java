@@ -1,13 +1,23 @@
 package io.revtree;
 
+import com.google.protobuf.ByteString;
+import io.revtree.index.IndexProtos;
+import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.refs.SideRefs;
+import io.revtree.internal.commit.repository.TreeOpener;
+import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.tree.diff.ChangedPathHashes;
 import io.revtree.internal.tree.object.ObjectReader;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.ForwardingStore;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +47,33 @@ final class IndexedStores {
         store.listRefs("").forEach((name, value) -> copy.compareAndSetRef(name, null, value));
         deleteIndex(copy);
         return copy;
+    }
+
+    /** Lets each span say that all its parts changed everything, without any mark of rollbacks. Its times stay. */
+    static void blurPlaces(KvStore store) {
+        ConfigPath spans = ConfigPath.parse("/spans");
+        SideBranch.ofTree(
+                        new TreeOpener(store, TreeSettings.standard()).load(null),
+                        SideRefs.HISTORY,
+                        IndexProtos.Index.getDefaultInstance())
+                .commit(tree -> {
+                    Tree edited = tree;
+                    for (String key : tree.keys(spans).toList()) {
+                        IndexProtos.Span span = (IndexProtos.Span) Objects.requireNonNull(tree.find(spans.with(key)))
+                                .message();
+                        ByteBuffer places = ByteBuffer.allocate(5 * span.getTimesCount());
+                        for (int part = 0; part < span.getTimesCount(); part++) {
+                            places.putInt(ChangedPathHashes.EVERYTHING).put((byte) part);
+                        }
+                        edited = edited.put(
+                                spans.with(key),
+                                span.toBuilder()
+                                        .setPlaces(ByteString.copyFrom(places.array()))
+                                        .build(),
+                                false);
+                    }
+                    return edited;
+                });
     }
 
     static void deleteIndex(KvStore store) {

@@ -100,9 +100,10 @@ final class Span {
         return parts;
     }
 
-    /** Returns whether the span records times and rollbacks, which those of release 0.3 do not. */
+    /** Returns whether the span records times and rollbacks. Release 0.3 writes neither, but keeps the times of a span that it replaces. */
     boolean hasTimes() {
-        return message.getTimesCount() == parts();
+        return message.getTimesCount() == parts()
+                && !partsWith(new int[] {ChangedPathHashes.MARKS_ROLLBACKS}).isEmpty();
     }
 
     /** Returns the oldest time of all parts, of a span that {@link #hasTimes}. */
@@ -112,9 +113,10 @@ final class Span {
 
     /** Returns the parts that may have, or may have merged, a commit that is not later than a time. */
     BitSet partsReaching(long time) {
+        boolean hasTimes = hasTimes();
         BitSet parts = new BitSet();
         for (int part = 0; part < parts(); part++) {
-            parts.set(part, !hasTimes() || message.getTimes(part) <= time);
+            parts.set(part, !hasTimes || message.getTimes(part) <= time);
         }
         return parts;
     }
@@ -154,8 +156,9 @@ final class Span {
     }
 
     private static ByteString table(List<int[]> hashes) {
-        long[] entries = new long[hashes.stream().mapToInt(part -> part.length).sum()];
+        long[] entries = new long[hashes.stream().mapToInt(part -> part.length).sum() + 1];
         int count = 0;
+        entries[count++] = Integer.toUnsignedLong(ChangedPathHashes.MARKS_ROLLBACKS) << Byte.SIZE;
         for (int part = 0; part < hashes.size(); part++) {
             for (int hash : hashes.get(part)) {
                 entries[count++] = Integer.toUnsignedLong(hash) << Byte.SIZE | part;

@@ -45,6 +45,9 @@ public final class ChangedPathHashes {
     /** The hash that marks a rollback commit in the index of history. It affects no path. */
     public static final int ROLLBACK = add(ROOT, WHOLE + 1);
 
+    /** The hash by which a span of that index shows that its writer marks rollbacks. */
+    public static final int MARKS_ROLLBACKS = add(ROOT, WHOLE + 2);
+
     private int[] hashes = new int[4];
     private int count;
 

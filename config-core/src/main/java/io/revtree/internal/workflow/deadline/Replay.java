@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Replay {
 
+    /** Looking more places up in a span of the index takes longer than comparing its commits. */
+    private static final int PLACES_HASHED_MAX = 50_000;
+
     private final SecretMerge merger;
     private final Tree real;
     private final Tree imagined;
@@ -80,10 +83,13 @@ final class Replay {
     /** Returns the {@link ChangedPathHashes} of which a commit has one if it meets the difference. */
     IntStream hashes() {
         if (hashes == null) {
-            hashes = places.stream()
-                    .flatMapToInt(place -> IntStream.of(ChangedPathHashes.affecting(real, place, !place.isRoot())))
-                    .distinct()
-                    .toArray();
+            hashes = places.size() > PLACES_HASHED_MAX
+                    ? ChangedPathHashes.affecting(real, ConfigPath.ROOT, true)
+                    : places.stream()
+                            .flatMapToInt(
+                                    place -> IntStream.of(ChangedPathHashes.affecting(real, place, !place.isRoot())))
+                            .distinct()
+                            .toArray();
         }
         return IntStream.of(hashes);
     }
