@@ -29,6 +29,7 @@ import io.revtree.server.transport.Http2Settings;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.PathPrefix;
+import io.revtree.server.transport.PlainHttp2;
 import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.access.Access;
@@ -58,7 +59,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.UriCompliance;
-import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -683,8 +683,7 @@ public final class RevtreeServer implements AutoCloseable {
 
         private List<ConnectionFactory> protocols(HttpConfiguration http) throws IOException {
             if (tls == null) {
-                return List.of(
-                        new HttpConnectionFactory(http), Http2Settings.apply(new HTTP2CServerConnectionFactory(http)));
+                return List.of(new HttpConnectionFactory(http), Http2Settings.apply(new PlainHttp2(http)));
             }
             try {
                 return tls.protocols(http);

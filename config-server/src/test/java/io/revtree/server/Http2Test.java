@@ -15,11 +15,15 @@ import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.WatchRequest;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The frames that gRPC clients send beside their calls, and floods of such frames. */
+/** Who gets HTTP/2, the frames that gRPC clients send beside their calls, and floods of such frames. */
 @Tag("ci")
 class Http2Test {
 
@@ -45,15 +49,18 @@ class Http2Test {
                 : builder.withoutLogin("anna"));
     }
 
+    private static SSLContext trust() {
+        return TlsSettings.of(StoreUrl.parse("https://localhost?ca=" + FILES + "/first.crt"))
+                .context();
+    }
+
     private static RawHttp2 connect(ServedNetwork network) throws IOException {
         int port = network.server.uri().getPort();
         if (network.server.uri().getScheme().equals("http")) {
             return new RawHttp2(new Socket(network.server.uri().getHost(), port));
         }
-        SSLSocket socket = (SSLSocket) TlsSettings.of(StoreUrl.parse("https://localhost?ca=" + FILES + "/first.crt"))
-                .context()
-                .getSocketFactory()
-                .createSocket(network.server.uri().getHost(), port);
+        SSLSocket socket = (SSLSocket)
+                trust().getSocketFactory().createSocket(network.server.uri().getHost(), port);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
         socket.setSSLParameters(parameters);
@@ -160,7 +167,8 @@ class Http2Test {
             int stream = call(client, "Get", GET);
             client.awaitEnd(stream);
 
-            client.send(4_000, RST_STREAM, 0, stream, CANCEL);
+            // More than twice the limit of a second, since a pause of the JVM can divide the flood.
+            client.send(6_000, RST_STREAM, 0, stream, CANCEL);
 
             assertThat(client.await(frame -> frame.type() == GOAWAY).content()).contains("rst_stream_frame_rate");
         }
@@ -180,6 +188,52 @@ class Http2Test {
             }
 
             assertThat(client.frames).noneMatch(frame -> frame.type() == RST_STREAM);
+        }
+    }
+
+    @Test
+    void theClientOfJavaStaysWithHttp1WithoutTls() {
+        try (ServedNetwork network = serve(false)) {
+            assertThat(network.get("/v1/openapi.json").version()).isEqualTo(HttpClient.Version.HTTP_1_1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "User-Agent: curl/8.5.0\r\n"})
+    void otherClientsMayUpgrade(String agent) throws IOException {
+        try (ServedNetwork network = serve(false);
+                Socket socket = new Socket(
+                        network.server.uri().getHost(), network.server.uri().getPort())) {
+            String request = "GET / HTTP/1.1\r\nHost: " + network.server.uri().getAuthority() + "\r\n" + agent
+                    + "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n\r\n";
+
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("HTTP/1.1 101");
+        }
+    }
+
+    @Test
+    void theHttpApiSendsLargeAnswersRefusalsAndEventsOverHttp2() throws Exception {
+        HttpClient client = HttpClient.newBuilder().sslContext(trust()).build();
+        try (ServedNetwork network = serve(true)) {
+            var description = client.send(network.to("/v1/openapi.json").build(), BodyHandlers.ofString());
+            assertThat(description.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(ServedNetwork.json(description).keySet()).contains("paths");
+
+            var upload = network.to("/v1/nothing").PUT(BodyPublishers.ofByteArray(new byte[1 << 20]));
+            assertThat(client.send(upload.build(), BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(404);
+
+            try (var events = client.send(
+                            network.to("/v1/watch?pattern=/devices/*").build(), BodyHandlers.ofLines())
+                    .body()) {
+                network.root.remove("/devices/olt-02");
+                assertThat(events.anyMatch(line -> line.contains("/devices/olt-02")))
+                        .isTrue();
+            }
         }
     }
 }
