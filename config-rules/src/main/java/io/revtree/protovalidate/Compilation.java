@@ -145,20 +145,12 @@ final class Compilation {
                 }
             });
         }
-        boolean readsWhole = !rules.checks.isEmpty();
         for (FieldDescriptor field : type.getFields()) {
-            int checksBefore = rules.checks.size();
             List<FieldAnnotation> declared = new ArrayList<>();
             at(field, () -> declared.addAll(annotations.of(field)));
             declared.forEach(each ->
                     at(field, () -> addCheck(rules, field, each, alternatives.contains(field.getName()))));
             addContent(rules, field, declared);
-            if (!readsWhole
-                    && rules.checks.size() == checksBefore
-                    && field.getType() == FieldDescriptor.Type.STRING
-                    && field.getRealContainingOneof() == null) {
-                rules.unread.add(field);
-            }
         }
     }
 

@@ -1,16 +1,13 @@
 package io.revtree.protovalidate;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.WireFormat;
 import io.revtree.spi.NodeRules;
 import io.revtree.spi.NodeRules.Breach;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,9 +41,6 @@ final class TypeRules implements NodeRules {
     /** The child fields below which rules are off. */
     final Set<FieldDescriptor> ignored = new HashSet<>();
 
-    /** The strings that no rule reads. */
-    final Set<FieldDescriptor> unread = new HashSet<>();
-
     TypeRules(Descriptor type, Set<FieldDescriptor> childFields, SecretHolder.Scope secrets) {
         this.type = type;
         this.secrets = secrets;
@@ -62,43 +56,13 @@ final class TypeRules implements NodeRules {
     public List<Breach> check(byte[] own, IntToLongFunction children, AtomicLong spareSteps) {
         Message message;
         try {
-            message = parse(own);
+            message = DynamicMessage.newBuilder(type).mergeFrom(own).buildPartial();
         } catch (InvalidProtocolBufferException e) {
             return List.of(LazyFieldPath.NODE.breachWithoutValue("encoding", malformed(e)));
         }
         List<Breach> out = new ArrayList<>();
         check(new Subject(message, LazyFieldPath.NODE, childFields, children, spareSteps), out);
         return out.size() < 2 ? out : out.stream().distinct().toList();
-    }
-
-    /** Parses own fields without the strings that no rule reads, which would cost more than the rules. */
-    private Message parse(byte[] own) throws InvalidProtocolBufferException {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
-        CodedInputStream fields = CodedInputStream.newInstance(own);
-        int from = 0;
-        try {
-            while (!unread.isEmpty() && !fields.isAtEnd()) {
-                int start = fields.getTotalBytesRead();
-                int tag = fields.readTag();
-                if (WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_LENGTH_DELIMITED
-                        || !unread.contains(type.findFieldByNumber(WireFormat.getTagFieldNumber(tag)))) {
-                    fields.skipField(tag);
-                    continue;
-                }
-                String unused = fields.readStringRequireUtf8();
-                if (from < start) {
-                    message.mergeFrom(own, from, start - from);
-                }
-                from = fields.getTotalBytesRead();
-            }
-        } catch (IOException e) {
-            from = 0; // the parser alone judges doubtful bytes
-            message.clear();
-        }
-        if (from < own.length) {
-            message.mergeFrom(own, from, own.length - from);
-        }
-        return message.buildPartial();
     }
 
     @Override
