@@ -199,6 +199,19 @@ class FairnessTest {
         });
     }
 
+    @Test
+    void twoBusyProcessesTakeLongTurnsAndWaitUnderHalfASecond() throws Exception {
+        simulate(() -> {
+            contend(2, 1);
+            pass(ofSeconds(1));
+            programs.forEach(program -> program.longestNanos = 0);
+            pass(ofSeconds(2));
+            assertFair(ofMillis(500));
+            assertThat(programs)
+                    .allSatisfy(program -> assertThat(program.longest()).isGreaterThan(ofMillis(180)));
+        });
+    }
+
     private int[] calls() {
         return new int[] {
             programs.stream().mapToInt(each -> each.store.publishes).sum(),
