@@ -84,13 +84,17 @@ final class Device {
         return writes.get(writes.size() - 1);
     }
 
+    private @Nullable Call lastCall() {
+        return calls.isEmpty() ? null : calls.get(calls.size() - 1);
+    }
+
     void begin(Call call) {
         for (Call earlier : calls) {
             check(earlier.number < call.number, call + " follows " + earlier);
             boolean isGivenUp = earlier.instance != call.instance && call.began - earlier.began >= timeoutNanos;
             check(earlier.ended <= call.began || isGivenUp, call + " begins during " + earlier);
         }
-        Call previous = calls.isEmpty() ? null : calls.get(calls.size() - 1);
+        Call previous = lastCall();
         boolean repeats = previous == null
                 ? call.configuration.equals(Network.BLANK)
                 : previous.counts && previous.configuration.equals(call.configuration);
@@ -116,8 +120,8 @@ final class Device {
 
     /** Marks the last call as applied if its commit passes a test. */
     void noteApplied(IntPredicate isApplied) {
-        if (!calls.isEmpty()) {
-            Call last = calls.get(calls.size() - 1);
+        Call last = lastCall();
+        if (last != null) {
             last.isApplied |= isApplied.test(last.commit);
         }
     }
@@ -127,19 +131,22 @@ final class Device {
     }
 
     /**
-     * Returns whether the removal of another device has just ended, and this one was added after that one's last state.
+     * Returns whether the removal of another device has just ended or gives way to a new node, and this one was added after that one's
+     * last state.
      *
      * @param added the last commit that added the node of this device, which may have had no removal before
+     * @param otherAdded the same for the other device
      * @param removesOther whether a commit removes the node of the other device
      */
-    boolean hasOvertaken(Device other, int added, IntPredicate removesOther) {
+    boolean hasOvertaken(Device other, int added, int otherAdded, IntPredicate removesOther) {
         int lastState = -1;
         for (Call call : other.calls) {
             boolean isRemoval = call.configuration.equals(Network.BLANK);
+            boolean hasJustEnded = call.ended != Long.MAX_VALUE && !isRecorded(call);
+            boolean givesWay = !call.counts && otherAdded > call.commit && call == other.lastCall();
             if (isRemoval
                     && other != this
-                    && call.ended != Long.MAX_VALUE
-                    && !isRecorded(call)
+                    && (hasJustEnded || givesWay)
                     && (added > lastState || isAddedAfter(lastState))) {
                 return true;
             }

@@ -46,6 +46,7 @@ final class Instance extends SimulatedProcess {
     private @Nullable Duration grace;
     private long graceEnd = Long.MAX_VALUE;
     private long goneAt = Long.MAX_VALUE;
+    private long leaseAtLastWrite;
 
     Instance(String name, ReconcilerSimulation simulation) {
         super(name, simulation.scheduler(), simulation.scheduler().random().nextLong());
@@ -262,8 +263,13 @@ final class Instance extends SimulatedProcess {
         @Override
         boolean moveRef(String name, byte @Nullable [] expected, byte @Nullable [] next) {
             boolean moved = super.moveRef(name, expected, next);
-            if (moved && name.equals(RECORDS) && (scheduler.current().process != Instance.this || !isInCharge())) {
-                model.doubt();
+            if (moved && name.equals(RECORDS)) {
+                // A write may have begun under a lease that this process has lost and won again since.
+                boolean spansLeases = leaseAtLastWrite != 0 && leaseAtLastWrite != simulation.leaseNumber();
+                leaseAtLastWrite = simulation.leaseNumber();
+                if (scheduler.current().process != Instance.this || !isInCharge() || spansLeases) {
+                    model.doubt();
+                }
             }
             return moved;
         }

@@ -113,7 +113,7 @@ final class Model {
     }
 
     private boolean hasOvertaken(Device device, Device other) {
-        return device.hasOvertaken(other, lastAddition(device), removes(other));
+        return device.hasOvertaken(other, lastAddition(device), lastAddition(other), removes(other));
     }
 
     private IntPredicate removes(Device device) {
