@@ -56,7 +56,7 @@ public final class TableExport {
      *
      * @param given field paths, or {@code _path}; none for {@link #identity} and all fields that a node has set, except secrets
      * @param nodes returns the rows; it is called twice if no columns are given
-     * @throws RequestException if no node of the pattern can have a column
+     * @throws io.revtree.service.request.RequestException if no node of the pattern can have a column
      */
     public TableExport(TreeState state, String pattern, List<String> given, Supplier<Stream<FoundNode>> nodes) {
         this.schema = state.schema();
