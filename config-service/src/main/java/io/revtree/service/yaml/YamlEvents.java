@@ -14,6 +14,7 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
@@ -130,6 +131,9 @@ final class YamlEvents {
         } catch (NumberFormatException e) {
             // The parser takes the digits of an escape for an int.
             String problem = "not YAML: no character has the number of this escape";
+            throw new InvalidJsonException(position(reader.getMark()), problem, problem, e);
+        } catch (YamlEngineException e) {
+            String problem = "not YAML: " + UNREADABLE;
             throw new InvalidJsonException(position(reader.getMark()), problem, problem, e);
         }
     }

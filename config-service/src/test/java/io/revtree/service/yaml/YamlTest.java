@@ -330,6 +330,13 @@ class YamlTest {
     }
 
     @Test
+    void aFaultThatTheParserReportsWithoutAPlaceGetsOne() {
+        assertThatThrownBy(() -> read("devices:\n- vendor: 'a\nb'c: d", Network.getDescriptor()))
+                .isInstanceOf(InvalidJsonException.class)
+                .hasMessageStartingWith("line 3, column 3: not YAML: it cannot be read here");
+    }
+
+    @Test
     @Tag("ci")
     void damagedYamlCausesNoUnexpectedException() {
         String whole = """
