@@ -29,7 +29,6 @@ import io.revtree.server.transport.Http2Settings;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.PathPrefix;
-import io.revtree.server.transport.PlainHttp2;
 import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.access.Access;
@@ -683,7 +682,7 @@ public final class RevtreeServer implements AutoCloseable {
 
         private List<ConnectionFactory> protocols(HttpConfiguration http) throws IOException {
             if (tls == null) {
-                return List.of(new HttpConnectionFactory(http), Http2Settings.apply(new PlainHttp2(http)));
+                return List.of(new HttpConnectionFactory(http), Http2Settings.withoutTls(http));
             }
             try {
                 return tls.protocols(http);
