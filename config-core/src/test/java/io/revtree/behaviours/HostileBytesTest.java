@@ -14,6 +14,7 @@ import io.revtree.Retention;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.Rounds;
 import io.revtree.UnreadableTreeException;
+import io.revtree.internal.commit.refs.ExpiringRef;
 import io.revtree.internal.tree.object.ObjectKind;
 import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.sample.Device;
@@ -216,6 +217,24 @@ class HostileBytesTest {
                 root.previewPrune(Retention.latestAndTagged());
             }
         });
+    }
+
+    /** Shifted bytes of an id can read as further fields. */
+    @Test
+    void aGraceWithContradictoryFieldsIsFound() {
+        String name = ExpiringRef.name(Long.MAX_VALUE);
+        List<BlobId> missing = List.of(BlobId.of(new byte[BlobId.BYTES], 0));
+        for (ExpiringRef grace : List.of(
+                new ExpiringRef(missing, true, true, ""),
+                new ExpiringRef(missing, true, false, "old"),
+                new ExpiringRef(List.of(), false, false, "old"))) {
+            assertThat(store.compareAndSetRef(name, store.readRef(name), grace.value()))
+                    .isTrue();
+
+            assertThat(ConfigRoot.verify(store).faults())
+                    .as("%s", grace)
+                    .anyMatch(fault -> fault.problem().contains(name + " is damaged"));
+        }
     }
 
     private void inPlaceOfRefs(Consumer<KvStore> more) {

@@ -72,6 +72,11 @@ public record ExpiringRef(List<BlobId> commits, boolean pending, boolean pruned,
                 throw new CorruptObjectException(
                         "the ref " + ref + " names commits with " + ids.length + " bytes, which are not whole ids");
             }
+            boolean isOfBranch = !expiring.getBranch().isEmpty();
+            boolean isGrace = isOfBranch || expiring.getPruned();
+            if ((isGrace && expiring.getPending()) || (isOfBranch && ids.length == 0)) {
+                throw new CorruptObjectException("the ref " + ref + " is damaged: its fields contradict each other");
+            }
             List<BlobId> commits = new ArrayList<>();
             for (int at = 0; at < ids.length; at += BlobId.BYTES) {
                 commits.add(BlobId.of(ids, at));
