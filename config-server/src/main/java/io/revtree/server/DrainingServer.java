@@ -36,7 +36,7 @@ final class DrainingServer extends Server {
             }
             CompletableFuture.allOf(
                             getBean(ServerConnector.class).shutdown(),
-                            getBean(GracefulHandler.class).shutdown())
+                            getDescendant(GracefulHandler.class).shutdown())
                     .get(drainMillis, TimeUnit.MILLISECONDS);
         } finally {
             super.doStop();

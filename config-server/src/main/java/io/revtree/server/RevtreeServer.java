@@ -643,7 +643,8 @@ public final class RevtreeServer implements AutoCloseable {
             HttpApi api = new HttpApi(site, admissions, limits, routes, login, codeFlow, readiness, responses);
             GrpcHandler grpc = new GrpcHandler(jetty, site, admissions, limits, audit, watches, readiness::isReady);
             Handler protocols = new RequestLog(api::route, metrics, new Handler.Sequence(grpc, api));
-            jetty.setHandler(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols)));
+            jetty.setHandler(
+                    new LastWrite(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols))));
             jetty.setErrorHandler(responses::sendError);
             try {
                 jetty.start();

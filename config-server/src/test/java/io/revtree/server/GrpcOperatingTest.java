@@ -13,6 +13,8 @@ import io.revtree.v1.TreeProtos.GetRequest;
 import io.revtree.v1.TreeProtos.Node;
 import io.revtree.v1.TreeProtos.WatchEvent;
 import io.revtree.v1.TreeProtos.WatchRequest;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
@@ -138,5 +140,23 @@ class GrpcOperatingTest {
                     "{method=\"revtree.v1.Tree/Watch\",status=\"CANCELLED\"} 1",
                     "{method=\"grpc.health.v1.Health/Watch\",status=\"CANCELLED\"} 1");
         }
+    }
+
+    @Test
+    void aCallEndsOnceEvenIfItsConnectionFailsRightAfterTheTrailers() throws IOException {
+        byte[] get = RawHttp2.framed(
+                GetRequest.newBuilder().setPath("/devices/olt-01").build());
+        for (int i = 0; i < 200; i++) {
+            try (RawHttp2 raw = new RawHttp2(new Socket(
+                    network.server.uri().getHost(), network.server.uri().getPort()))) {
+                int stream = raw.begin("Get");
+                raw.send(RawHttp2.DATA, RawHttp2.END, stream, get);
+                raw.awaitEnd(stream);
+                raw.send(RawHttp2.PING, 0, 0, new byte[1]); // too short
+                raw.await(frame -> frame.type() == RawHttp2.GOAWAY);
+            }
+        }
+
+        awaitMetrics("revtree_server_grpc_calls_seconds_count{method=\"revtree.v1.Tree/Get\",status=\"OK\"} 200");
     }
 }

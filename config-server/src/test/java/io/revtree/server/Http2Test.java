@@ -223,6 +223,10 @@ class Http2Test {
             assertThat(description.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(ServedNetwork.json(description).keySet()).contains("paths");
 
+            var head = network.to("/v1/watch?pattern=/devices/*").method("HEAD", BodyPublishers.noBody());
+            assertThat(client.send(head.build(), BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(200);
+
             var upload = network.to("/v1/nothing").PUT(BodyPublishers.ofByteArray(new byte[1 << 20]));
             assertThat(client.send(upload.build(), BodyHandlers.ofString()).statusCode())
                     .isEqualTo(404);
