@@ -9,10 +9,14 @@ import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.Keyring;
 import io.revtree.status.DeadlineStatus.State;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commits with a deadline, and their rollbacks, in the waves of {@link WavesTest}. */
@@ -63,6 +67,39 @@ class StagedDeadlinesTest {
                     .startsWith(bad == REFUSED ? "push failed permanently" : "push halted its roll-out");
             assertThat(fleet.devices.values()).containsOnly(new StagedFleet.Config(1, 1500));
             assertThat(fleet.rollouts().open()).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/profiles/office, false",
+        "/profiles/office, true",
+        "/sites/a/switches/s0, false",
+        "/sites/a/switches/s0, true"
+    })
+    void aRollbackEndsTheHaltOfADeadCanaryAcrossAResealing(String withSecret, boolean isRekeying, @TempDir Path folder)
+            throws InterruptedException {
+        Keyring keys = Keyring.generate(folder.resolve("key"));
+        fleet.run(10, push -> push.sealed(true), () -> {
+            fleet.root().setField(withSecret, "password", "hunter2");
+            if (isRekeying) {
+                fleet.seal(keys);
+            }
+            fleet.callsIn(45);
+            fleet.dead.add("s0");
+            String commit = fleet.commitWithin(600, null, edits -> edits.setField(OFFICE, "mtu", 2000));
+            assertThat(fleet.callsIn(25)).isEqualTo("s0");
+            fleet.seal(keys.withNewKey());
+            fleet.callsIn(2);
+            assertThat(fleet.rollouts().halted()).isNotNull();
+
+            fleet.root().confirmations().rollback(commit);
+            fleet.callsIn(2);
+            assertThat(fleet.rollouts().halted()).isNull();
+            fleet.dead.clear();
+            fleet.callsIn(45);
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
+            assertThat(fleet.reached(2000)).isEmpty();
         });
     }
 

@@ -5,6 +5,8 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.ConfigView;
+import io.revtree.Keyring;
+import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Site;
@@ -270,6 +272,22 @@ final class StagedFleet {
         return commit(
                 root().with(CommitOptions.standard().deadline(new Deadline(Duration.ofSeconds(seconds), reconciler))),
                 edits);
+    }
+
+    /** Marks the passwords as secrets, or seals them anew, with the newest key of a keyring. */
+    void seal(Keyring keys) {
+        Schema schema = Schema.builder(Campus.getDefaultInstance())
+                .secret("campus.Switch.password")
+                .secret("campus.Profile.password")
+                .sealWith(keys.publicKey())
+                .build();
+        KvStore store = store(new SimulatedProcess("admin", scheduler, 1), new CurrentRates(FaultRates.NONE));
+        try (ConfigRoot admin = ConfigRoot.builder(store, schema)
+                .clock(new SimulatedClock(this::now))
+                .keyring(keys)
+                .load()) {
+            admin.upgradeSchema("seal");
+        }
     }
 
     private static String commit(ConfigBranch branch, Consumer<ConfigTransaction> edits) {

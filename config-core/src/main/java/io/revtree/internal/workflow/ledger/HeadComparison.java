@@ -14,6 +14,7 @@ import io.revtree.internal.workflow.due.PendingRows;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.ReadableTargets;
 import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.ResealedDigests;
 import io.revtree.internal.workflow.due.Resealer;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.TargetPattern;
@@ -74,7 +75,7 @@ final class HeadComparison {
         this.continues = head.continues(cursor);
         this.resealer = new Resealer(repository, timeline);
         this.stages = new Stages(records, head);
-        this.rollbacks = new StagedRollbacks(records, timeline, stages);
+        this.rollbacks = new StagedRollbacks(records, timeline, new ResealedDigests(repository, head));
         this.pattern = TargetPattern.parse(records.header().getPattern());
         this.lineage = new Lineage(repository, pattern, head, merges);
     }

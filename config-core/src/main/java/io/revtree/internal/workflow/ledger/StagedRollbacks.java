@@ -7,6 +7,7 @@ import io.revtree.internal.tree.diff.ChangedFields;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.ResealedDigests;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.ledger.LedgerProtos.Member;
@@ -24,15 +25,15 @@ final class StagedRollbacks {
 
     private final Records records;
     private final Timeline timeline;
-    private final Stages stages;
+    private final ResealedDigests digests;
 
     /** The answers of {@link #restoresSkipped} by its two sequences, which most targets of a rollback share. */
     private final Map<List<Long>, Boolean> restoring = new HashMap<>();
 
-    StagedRollbacks(Records records, Timeline timeline, Stages stages) {
+    StagedRollbacks(Records records, Timeline timeline, ResealedDigests digests) {
         this.records = records;
         this.timeline = timeline;
-        this.stages = stages;
+        this.digests = digests;
     }
 
     /** Notes that a rollback has changed a pending target. */
@@ -40,7 +41,7 @@ final class StagedRollbacks {
         if (records.hasWaves()) {
             CommitState safe = safeState(row, path, rollback);
             if (safe != null) {
-                row.getStageBuilder().setExemptState(stages.fingerprint(safe, path));
+                row.getStageBuilder().setExemptState(fingerprint(safe, path));
             }
             records.roster().rollouts().stream()
                     .filter(rollout -> rollback.after().commit().rollsBack() <= rollout.getSequence())
@@ -73,13 +74,13 @@ final class StagedRollbacks {
         try {
             CommitState applied = row.getSince() == 0 ? null : timeline.at(row.getSince() - 1);
             if (applied != null) {
-                ByteString state = stages.fingerprint(applied, path);
+                ByteString state = fingerprint(applied, path);
                 for (Step rollback : timeline.rollbackStepsAfter(row.getSince() - 1)) {
-                    state = state.equals(stages.fingerprint(rollback.before(), path))
-                            ? stages.fingerprint(rollback.after(), path)
+                    state = state.equals(fingerprint(rollback.before(), path))
+                            ? fingerprint(rollback.after(), path)
                             : state;
                 }
-                return state.equals(stages.fingerprint(timeline.head(), path));
+                return state.equals(fingerprint(timeline.head(), path));
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // as for a missing commit
@@ -98,17 +99,22 @@ final class StagedRollbacks {
 
     /** Returns whether a target has been called with a state, or needs no wave for it. */
     private boolean wasAllowed(Stage stage, String path, @Nullable Result last, CommitState state) {
-        ByteString fingerprint = stages.fingerprint(state, path);
+        ByteString fingerprint = fingerprint(state, path);
         return fingerprint.equals(stage.getExemptState())
                 || (stage.getCalled() && fingerprint.equals(stage.getState()))
                 || (state.isSameFor(path, last) && (last == null || last.getDroppedCount() == 0));
+    }
+
+    /** Returns the fingerprint that a target has at the head if a rollback has restored a state. */
+    private ByteString fingerprint(CommitState state, String path) {
+        return Stages.fingerprint(read -> digests.of(state, read), digests.of(state, path), records.result(path));
     }
 
     /** A canary that has lost all of its change neither halts nor proves anything. */
     private void leaveIfUndone(OpenRollout.Builder rollout, Stage.Builder stage, String path) {
         Member member = records.roster().member(rollout.getNumber(), path);
         CommitState before = member == null || member.getSince() == 0 ? null : timeline.at(member.getSince() - 1);
-        if (before != null && stages.fingerprint(before, path).equals(stages.fingerprint(timeline.head(), path))) {
+        if (before != null && fingerprint(before, path).equals(fingerprint(timeline.head(), path))) {
             records.roster().put(rollout, path, null);
             if (stage.getRollout() == rollout.getNumber()) {
                 Stages.released(stage);

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -55,10 +56,10 @@ final class Stages {
     }
 
     ByteString fingerprint(CommitState state, String path) {
-        return fingerprint(state, state.digest(path), records.result(path));
+        return fingerprint(state::digest, state.digest(path), records.result(path));
     }
 
-    private static ByteString fingerprint(CommitState state, ByteString own, @Nullable ResultOrBuilder last) {
+    static ByteString fingerprint(Function<Read, ByteString> digests, ByteString own, @Nullable ResultOrBuilder last) {
         SortedSet<String> reads = new TreeSet<>();
         if (last != null) {
             last.getReadsList().forEach(read -> reads.add(read.getRead()));
@@ -70,14 +71,14 @@ final class Stages {
             hash.update(digest.toByteArray());
         };
         add.accept(own);
-        reads.forEach(read -> add.accept(state.digest(new Read(read))));
+        reads.forEach(read -> add.accept(digests.apply(new Read(read))));
         return ByteString.copyFrom(hash.digest(), 0, FINGERPRINT_BYTES);
     }
 
     /** Notes the fingerprint at the head while a comparison has its parts at hand, so that no later step reads the fleet again. */
     void compared(Pending.Builder row, ByteString digest, @Nullable ResultOrBuilder last) {
         if (records.hasWaves()) {
-            row.getStageBuilder().setPresent(fingerprint(head, digest, last));
+            row.getStageBuilder().setPresent(fingerprint(head::digest, digest, last));
         }
     }
 
