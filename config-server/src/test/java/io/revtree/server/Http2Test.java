@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who gets HTTP/2, the frames that gRPC clients send beside their calls, and floods of such frames. */
+/** The choice of HTTP/2, the frames that gRPC clients send beside their calls, and floods of such frames. */
 @Tag("ci")
 class Http2Test {
 
