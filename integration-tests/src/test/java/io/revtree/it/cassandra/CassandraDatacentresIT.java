@@ -63,6 +63,9 @@ class CassandraDatacentresIT {
         Servers started = Stand.start(Topology.CASSANDRA_TWO_DCS);
         servers = started;
         assumeTrue(started.nodes().size() == 2, "these are the user's own servers, which tests must not harm");
+        // The first opening creates the tables, which can use up the short timeout of a test.
+        String patient = UrlOptions.with(started.url("tables"), "requestTimeout=2m");
+        KvStores.open(patient).close();
     }
 
     @AfterAll

@@ -50,6 +50,9 @@ class CassandraNodesIT {
         Servers started = Stand.start(Topology.CASSANDRA_THREE);
         servers = started;
         assumeTrue(started.nodes().size() == 3, "these are the user's own servers, which tests must not harm");
+        // The first opening creates the tables, which can use up the short timeout of a test.
+        String patient = UrlOptions.with(started.url("tables"), "requestTimeout=2m");
+        KvStores.open(patient).close();
     }
 
     @AfterAll
