@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.util.Throwables;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,11 @@ class ProcessFaultsTest extends TreeTestBase {
         });
         assertThat(root.verify().faults()).isEmpty();
         assertThat(add(root, "afterwards")).isTrue();
+    }
+
+    /** The words may come from a store's client library. The name of an exception's class does not count. */
+    private static void checkNamesTheInterrupt(Throwable fault) {
+        assertThat(Throwables.getStackTrace(fault)).containsPattern("\\b[Ii]nterrupted\\b");
     }
 
     @Test
@@ -155,7 +161,8 @@ class ProcessFaultsTest extends TreeTestBase {
         assertThat(failed.values())
                 .allSatisfy(failure -> assertThat(failure.fault)
                         .isInstanceOfAny(CommitWithdrawnException.class, StoreException.class)
-                        .hasStackTraceContaining("interrupted"));
+                        .satisfies(ProcessFaultsTest::checkNamesTheInterrupt));
+        assertThat(kept).as("the threads' interrupt flags").isTrue();
         assertThat(root.count("/adapters")).isGreaterThanOrEqualTo(acknowledged.size() + 5L);
         checkNothingWasLost(restart());
     }
@@ -255,7 +262,7 @@ class ProcessFaultsTest extends TreeTestBase {
         assertThat(faults)
                 .allSatisfy(fault -> assertThat(fault)
                         .isInstanceOfAny(CollectionInterruptedException.class, StoreException.class)
-                        .hasStackTraceContaining("interrupted"));
+                        .satisfies(ProcessFaultsTest::checkNamesTheInterrupt));
         assertThat(kept).as("the thread's interrupt flag").isTrue();
 
         ConfigRoot again = restart();
