@@ -44,7 +44,7 @@ build_images() {
 # Fills container_options with the arguments of ./verify that demand each server, in a container.
 prepare_containers() {
     start_docker
-    build_images >"$work/images"
+    (renice -n 10 -p "$BASHPID" >/dev/null && build_images) >"$work/images" # behind the compiler, which takes longer
     mapfile -t container_options <"$work/images"
     container_options+=(-Drevtree.it.servers=docker -Drevtree.it.require=all)
 }

@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
-ci_parts=(lint tests integration)
-full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
+ci_parts=(lint style tests integration)
+full_parts=(sources modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
 container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -33,14 +33,31 @@ quietly() {
 clone_checkout() {
     local origin=$work/$part.git
     git init -q --bare "$origin"
+    git --git-dir="$origin" config core.compression 0
+    git --git-dir="$origin" config pack.window 0
     git --git-dir="$origin" --work-tree=. add -A
     git --git-dir="$origin" --work-tree=. -c user.name=ci -c user.email=ci@localhost commit -q -m 'The checkout'
     git clone -q "file://$origin" "$1"
 }
 
+# take_classes FOLDER: gives a checkout the classes that the part lint has compiled from the same sources, if it has.
+# Maven must then go by the times of files alone, since it has no record of that compilation.
+take_classes() {
+    local folder
+    [[ -e $work/compiled ]] || return 0
+    touch "$work/$part.now"
+    while read -r folder; do
+        rm -rf "${1:?}/$folder"
+        (cd "$work/lint" && cp -r --parents "$folder" "$1")
+        find "$1/$folder" -exec touch -r "$work/$part.now" {} +
+    done <"$work/compiled"
+    MAVEN_OPTS+=' -Dmaven.compiler.useIncrementalCompilation=false'
+}
+
 # publish ARGUMENT...: publishes a clone into a folder, as a part of another build like a Git submodule.
 publish() {
     clone_checkout "$work/other/revtree"
+    take_classes "$work/other/revtree"
     cat >"$work/other/pom.xml" <<'END'
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
@@ -83,15 +100,32 @@ lint_java() {
         quietly lint "$@"
 }
 
-# Lint covers all files: a new @Nullable makes unchanged callers wrong. Its priority is low, since it has no timeouts.
 # The example service has a parent of its own, without these checks.
-part_lint() {
-    local status=0 maven=(mvn -B -ntp --fail-at-end -Pchecks -Denforcer.skip -pl '!:inventory-service')
+checks=(mvn -B -ntp --fail-at-end -Pchecks -Denforcer.skip -pl '!:inventory-service')
+
+# lint NAMES: compiles all files with the compiler's warnings, and those whose names match also with Error Prone.
+lint() {
     clone_checkout "$work/lint"
     cd "$work/lint" || return
-    renice -n 5 -p "$BASHPID" >/dev/null
+    lint_java "${checks[@]}" -T1C -Dlint.classes="$1" test-compile
+}
+
+part_lint() {
+    local names
+    names=$(.ci/changed-classes)
+    lint "$names"
+    find . -regextype egrep -regex '.*/target/((test-)?classes|generated-(test-)?sources)' -prune >"$work/compiled"
+}
+
+# The checks that need no build. Their priority is low, since nothing waits for them and they have no timeouts.
+part_style() {
+    local status=0 names
+    names=$(.ci/changed-classes)
+    clone_checkout "$work/style"
+    cd "$work/style" || return
+    renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
-    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+    shellcheck verify .ci/{run,*.sh,changed-classes,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
         benchmarks/{run,compare,dogma,build.sh} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
@@ -99,20 +133,27 @@ part_lint() {
     else
         echo "The workflows are not checked: actionlint is not installed."
     fi
-    quietly format "${maven[@]}" spotless:check || status=1
-    lint_java "${maven[@]}" -T1C test-compile || status=1
+    quietly format "${checks[@]}" spotless:check -DspotlessFiles=".*/($names)[.]java" || status=1
     return "$status"
 }
 
 part_tests() {
-    verify -Pci -pl '!:integration-tests,!:archives'
+    take_classes "$checkout"
+    verify -Pci -pl '!:integration-tests,!:archives' -Dpacking.skip -Djar.tests.skip
 }
 
 # The libraries are published for ConsumersIT. The build goes on in that clone, since the part above uses the checkout meanwhile.
+# Only this part packs the runnable jar, so it also tests that.
 part_integration() {
     publish -pl '!:config-cli,!:archives' -Dmaven.javadoc.skip -Dcyclonedx.skip
     cd "$work/other/revtree" || return
-    verify -Pci -pl integration-tests -am -Dmodules.tests.skip -Drevtree.it.repository="$work/repository"
+    verify -Pci -pl integration-tests -am -Dmodules.tests.skip -Djar.tests.skip=false \
+        -Drevtree.it.repository="$work/repository" -Darchives.platforms="linux-$(uname -m)"
+}
+
+part_sources() {
+    lint '.*'
+    quietly format "${checks[@]}" spotless:check
 }
 
 part_modules() {

@@ -15,8 +15,10 @@
   <description>The revtree command: one runnable jar with every backend.</description>
 
   <properties>
-    <!-- The tests of this module take the longest, and wait a third of that time for disks and processes. -->
-    <forkCount>3</forkCount>
+    <!-- The tests of this module take the longest. A third JVM would cost more than it saves: each compiles the whole product. -->
+    <forkCount>2</forkCount>
+    <!-- Skips the tests of the runnable jar. -->
+    <jar.tests.skip>${modules.tests.skip}</jar.tests.skip>
     <keycloak.skip>true</keycloak.skip>
   </properties>
 
@@ -254,6 +256,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <skip>${jar.tests.skip}</skip>
           <systemPropertyVariables>
             <keycloak.home>${project.build.directory}/keycloak-${version.keycloak}</keycloak.home>
           </systemPropertyVariables>

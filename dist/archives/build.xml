@@ -1,6 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Packs the archives, as docs/install.md describes them. Maven runs this file, and gives it its properties. -->
-<project default="archives">
+<project default="archives" xmlns:if="ant:if">
+  <!-- A regular expression for the platforms that get an archive. -->
+  <property name="archives.platforms" value=".*"/>
   <property name="checkout" location="../.."/>
   <property name="all.jar" location="${checkout}/config-cli/target/revtree.jar"/>
   <property name="name" value="revtree-${project.version}"/>
@@ -61,6 +63,19 @@
     </fix-times>
   </target>
 
+  <macrodef name="if-wanted">
+    <attribute name="platform"/>
+    <element name="tasks" implicit="true"/>
+    <sequential>
+      <condition property="wanted.@{platform}">
+        <matches string="@{platform}" pattern="${archives.platforms}"/>
+      </condition>
+      <sequential if:set="wanted.@{platform}">
+        <tasks/>
+      </sequential>
+    </sequential>
+  </macrodef>
+
   <!-- Collects the native code of one platform. RocksDB, zstd and protoc each have their own name for it. -->
   <macrodef name="native">
     <attribute name="platform"/>
@@ -83,21 +98,23 @@
     <attribute name="zstd"/>
     <attribute name="protoc"/>
     <sequential>
-      <native platform="@{platform}" rocksdb="@{rocksdb}" zstd="@{zstd}" protoc="@{protoc}"/>
-      <copy todir="${stage}/@{platform}">
-        <fileset dir="." includes="bin/revtree lib/launch.sh"/>
-      </copy>
-      <fixcrlf srcdir="${stage}/@{platform}" includes="bin/revtree lib/launch.sh" eol="lf"/>
-      <fix-times>
-        <fileset dir="${stage}/@{platform}"/>
-      </fix-times>
-      <tar destfile="${project.build.directory}/${name}-@{platform}.tar.gz" compression="gzip" longfile="posix">
-        <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="bin/revtree lib/protoc" filemode="755"/>
-        <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="lib/launch.sh lib/native.jar"/>
-        <tarfileset dir="${stage}/common" prefix="${name}">
-          <type type="file"/>
-        </tarfileset>
-      </tar>
+      <if-wanted platform="@{platform}">
+        <native platform="@{platform}" rocksdb="@{rocksdb}" zstd="@{zstd}" protoc="@{protoc}"/>
+        <copy todir="${stage}/@{platform}">
+          <fileset dir="." includes="bin/revtree lib/launch.sh"/>
+        </copy>
+        <fixcrlf srcdir="${stage}/@{platform}" includes="bin/revtree lib/launch.sh" eol="lf"/>
+        <fix-times>
+          <fileset dir="${stage}/@{platform}"/>
+        </fix-times>
+        <tar destfile="${project.build.directory}/${name}-@{platform}.tar.gz" compression="gzip" longfile="posix">
+          <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="bin/revtree lib/protoc" filemode="755"/>
+          <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="lib/launch.sh lib/native.jar"/>
+          <tarfileset dir="${stage}/common" prefix="${name}">
+            <type type="file"/>
+          </tarfileset>
+        </tar>
+      </if-wanted>
     </sequential>
   </macrodef>
 
@@ -107,14 +124,14 @@
       <unix platform="linux-aarch64" rocksdb="linux-aarch64" zstd="linux/aarch64" protoc="linux-aarch_64"/>
       <unix platform="macos-x86_64" rocksdb="osx-x86_64" zstd="darwin/x86_64" protoc="osx-x86_64"/>
       <unix platform="macos-aarch64" rocksdb="osx-arm64" zstd="darwin/aarch64" protoc="osx-aarch_64"/>
-      <sequential>
+      <if-wanted platform="windows-x86_64">
         <native platform="windows-x86_64" rocksdb="win64" zstd="win/amd64" protoc="windows-x86_64" suffix=".exe"/>
         <fixcrlf srcdir="." includes="bin/revtree.cmd" destdir="${stage}/windows-x86_64" eol="crlf"/>
         <pack destfile="${project.build.directory}/${name}-windows-x86_64.zip">
           <zipfileset dir="${stage}/windows-x86_64" prefix="${name}"/>
           <zipfileset dir="${stage}/common" prefix="${name}"/>
         </pack>
-      </sequential>
+      </if-wanted>
     </parallel>
     <delete dir="${stage}"/>
   </target>

@@ -45,6 +45,9 @@ class ArchivesIT {
     })
     void anArchiveIsSmallAndHasOnlyTheNativeCodeOfItsPlatform(String ending, String rocksDb, String zstd, String magic)
             throws Exception {
+        assumeThat(ending)
+                .as("a platform of -Darchives.platforms")
+                .containsPattern(System.getProperty("archives.platforms", ".*"));
         Path archive = Installation.archive(CHECKOUT, ending);
         assertThat(Files.size(archive)).isLessThan(ARCHIVE_BYTES_MAX);
 
