@@ -200,7 +200,7 @@
       Most JVMs of tests end before the optimizing compiler pays. -Dtest.jvm.brief= runs them as applications run. The serial collector
       must leave no dead objects in place, because some tests measure the heap.
     -->
-    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</test.jvm.brief>
+    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:MetaspaceSize=256m</test.jvm.brief>
     <!-- For tests that need that compiler. With its usual inlining, compiling takes half of their processor time. -->
     <test.jvm.optimized>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=50</test.jvm.optimized>
     <test.jvm.base>-Xmx1g ${test.jvm.native} ${test.jvm.pages} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>
@@ -981,9 +981,10 @@
                   <revtree.doors>one</revtree.doors>
                   <revtree.edits>100</revtree.edits>
                   <revtree.it.url>memory:{tree}</revtree.it.url>
-                  <revtree.regions.seeds>30</revtree.regions.seeds>
-                  <revtree.rounds.divisor>16</revtree.rounds.divisor>
-                  <revtree.sim.seeds>4</revtree.sim.seeds>
+                  <revtree.leaves.tries>100</revtree.leaves.tries>
+                  <revtree.regions.seeds>15</revtree.regions.seeds>
+                  <revtree.rounds.divisor>32</revtree.rounds.divisor>
+                  <revtree.sim.seeds>2</revtree.sim.seeds>
                   <revtree.yaml.runs>500</revtree.yaml.runs>
                   <revtree.yaml.seeds>500</revtree.yaml.seeds>
                 </systemPropertyVariables>
@@ -999,6 +1000,26 @@
         <excludedGroups>full</excludedGroups>
         <revtree.it.page>true</revtree.it.page>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <revtree.bodies>600</revtree.bodies>
+                  <revtree.edits>200</revtree.edits>
+                  <revtree.moves.seeds>60</revtree.moves.seeds>
+                  <revtree.regions.seeds>75</revtree.regions.seeds>
+                  <revtree.yaml.runs>2000</revtree.yaml.runs>
+                  <revtree.yaml.seeds>2000</revtree.yaml.seeds>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <id>full</id>

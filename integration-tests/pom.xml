@@ -15,6 +15,7 @@
   <description>The suites of whole trees and the contract of stores, over every engine on real servers.</description>
 
   <properties>
+    <module.awaited>archives</module.awaited>
     <!-- Several JVMs share the classes, each with servers of its own. The tests of this module wait for servers most of the time. -->
     <forks.own>3</forks.own>
     <forkCount>2</forkCount>
@@ -28,6 +29,8 @@
     <suites.short>**/PersistenceTest.java, **/LinearizabilityTest.java</suites.short>
     <!-- For every engine but Redis, which runs all suites: tests of features that each store implements differently. -->
     <suites.engine>**/TreeWithChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/PruningTest.java, **/ProcessFaultsTest.java, **/KilledHousekeeperTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.engine>
+    <!-- The same for Cassandra and PgBouncer, which take the longest. In the tier ci, TreeOnServersIT stands in for them. -->
+    <suites.slow>${suites.engine}</suites.slow>
     <!-- For the second client library of Redis: tests that together call every method of a store. -->
     <suites.client>**/TreeWithChildrenTest.java, **/RootWithoutChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.client>
     <!-- The contract of stores over TLS, which runs with the other suites of that topology. -->
@@ -64,7 +67,7 @@
     <dependency>
       <!-- The archives and the jar that they are made from run as processes, and stay off the class path. -->
       <groupId>io.revtree</groupId>
-      <artifactId>archives</artifactId>
+      <artifactId>${module.awaited}</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -300,7 +303,7 @@
             <configuration>
               <reportNameSuffix>cassandra</reportNameSuffix>
               <includes>
-                <include>${suites.engine}</include>
+                <include>${suites.slow}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>cassandra</revtree.it.topology>
@@ -361,7 +364,7 @@
             <configuration>
               <reportNameSuffix>postgres-pgbouncer</reportNameSuffix>
               <includes>
-                <include>${suites.engine}</include>
+                <include>${suites.slow}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>postgres-pgbouncer</revtree.it.topology>
@@ -534,6 +537,8 @@
       <id>quick</id>
       <properties>
         <skipITs>${skipTests}</skipITs>
+        <!-- These tests need no archive, so they run beside those of the command line. -->
+        <module.awaited>revtree-bom</module.awaited>
         <suites.own>**/release/*IT.java</suites.own>
         <forks.own>2</forks.own>
       </properties>
@@ -544,9 +549,12 @@
         <suites.own>**/*IT.java</suites.own>
         <suites.skip>${maven.test.skip}</suites.skip>
         <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/EventsTest.java</suites.engine>
+        <suites.all>${suites.engine}, **/PruningTest.java, **/ProcessFaultsTest.java, **/WriterProcessesTest.java</suites.all>
+        <suites.slow>NONE</suites.slow>
         <suites.client>NONE</suites.client>
         <suites.short>NONE</suites.short>
         <forkCount>1</forkCount>
+        <forks.own>2</forks.own>
       </properties>
     </profile>
     <profile>

@@ -122,5 +122,11 @@
         <test>Boot4*Test</test>
       </properties>
     </profile>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test>Boot4*Test, ApplicationTest, RevtreeAutoConfigurationTest, UnusedCassandraTest</test>
+      </properties>
+    </profile>
   </profiles>
 </project>

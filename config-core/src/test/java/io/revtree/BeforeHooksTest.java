@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,7 @@ class BeforeHooksTest extends HookedRoots {
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.SECONDS)
+    @Tag("ci")
     void aVetoTakesNoLongerInALargeTransaction() {
         before("/adapters/3", ChangeKind.UPDATE, change -> {
             set(root, "4", "version", "hook");

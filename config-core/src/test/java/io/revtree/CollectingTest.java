@@ -162,6 +162,7 @@ class CollectingTest {
     }
 
     @Test
+    @Tag("ci")
     void aCollectionCopesWithLostAnswers() {
         commits(3);
         FaultyStore lossy = FaultyStore.over(KvStores.open(url), 3);

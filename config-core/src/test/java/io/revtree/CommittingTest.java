@@ -37,6 +37,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -312,6 +313,7 @@ class CommittingTest {
     }
 
     @Test
+    @Tag("ci")
     void transactGivesUpAfterALimitedNumberOfConflicts() {
         int[] tries = {0};
         assertThatThrownBy(() -> root.transactVoid(tx -> {
@@ -514,6 +516,7 @@ class CommittingTest {
     }
 
     @Test
+    @Tag("ci")
     void aWriterThatAlwaysLosesTheHeadGivesUpWithoutATrace() {
         for (int i = 1; i <= 200; i++) {
             long epoch = i; // another root would wait for its turn; a collection moves the head without one

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A commit with a deadline waits for one decision, which every process sees. */
@@ -369,6 +370,7 @@ class ConfirmedCommitsTest extends WaitingCommits {
     }
 
     @Test
+    @Tag("ci")
     void onlyTheLastHundredOutcomesAreRemembered() {
         String first = waitingVersion("first");
         bob().confirm(first);

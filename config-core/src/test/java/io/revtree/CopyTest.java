@@ -25,6 +25,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,7 @@ class CopyTest {
     }
 
     @Test
+    @Tag("ci")
     void anInterruptedCopyContinues() {
         KvStore small = new SmallBatchStore(target);
         FaultyStore dying = FaultyStore.over(small, 5);

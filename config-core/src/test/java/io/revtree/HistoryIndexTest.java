@@ -74,6 +74,7 @@ class HistoryIndexTest {
     }
 
     @Test
+    @Tag("ci")
     void aNewProcessAnswersInFewCallsAndWithoutTheIndexInBatches() {
         int commits = 4096 + 2 * 256 + 255;
         write(builder(store, SpanSizes.STANDARD), commits);
@@ -202,6 +203,7 @@ class HistoryIndexTest {
     }
 
     @Test
+    @Tag("ci")
     void processesThatMakeOneCommitEachKeepTheIndexUp() {
         for (int i = 0; i < 100; i++) {
             write(builder(store, SMALL), 1);

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commit that removes fields: what it takes out, what it refuses, and how it meets other writers. */
@@ -299,6 +300,7 @@ class MigrationTest extends MigratedTrees {
     }
 
     @Test
+    @Tag("ci")
     void aStoreThatFailsAtAnyCallIsLeftWithTheOldStateOrTheNewOne() {
         Migration migration = Migration.to(schema("-spares", "-legacy", "Dev: bytes legacy = 20"))
                 .drop("spares");

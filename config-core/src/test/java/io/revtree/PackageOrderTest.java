@@ -10,9 +10,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each package imports only packages listed before it, so the core can be read from the bottom up. */
+@Tag("ci")
 class PackageOrderTest {
 
     /** Packages from the bottom up. {@code io.revtree} is two layers: the values and exceptions, and the front door. */

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which events a listener receives, from which commit on and for which patterns. */
@@ -445,6 +446,7 @@ class WatchTest {
     }
 
     @Test
+    @Tag("ci")
     void aVeryLargeCommitReachesEachListenerCompletely() {
         RecordingListener one = new RecordingListener();
         root.watch("/adapters/*", listener);

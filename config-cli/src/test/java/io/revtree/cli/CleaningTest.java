@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class CleaningTest {
     }
 
     @Test
+    @Tag("ci")
     void logShowsWhereCommitsWerePruned() {
         CommandLineRun cli = tree();
         String old = cli.run("log", "--long").lines().get(3).split("\t", -1)[0];
@@ -89,6 +91,7 @@ class CleaningTest {
     }
 
     @Test
+    @Tag("ci")
     void progressIsPrintedOnStderr() {
         CommandLineRun cli = tree().withConstantProgress();
         for (String[] prune : new String[][] {{"prune", "--dry-run"}, {"prune", "--grace", "0s"}}) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,7 @@ class ConversionsTest {
     }
 
     @Test
+    @Tag("ci")
     void aContainerGetsAnotherKeyByTheRecipe() throws IOException {
         String old = "repeated Device devices = 6 [(revtree.child_node) = {key: \"id\"}];";
         String added = "repeated Device by_serial = 9 [(revtree.child_node) = {key: \"serial_number\"}];";
@@ -108,6 +110,7 @@ class ConversionsTest {
     }
 
     @Test
+    @Tag("ci")
     void aListBecomesAContainerByTheRecipe() throws IOException {
         String old = "repeated Route routes = 6;";
         String added = "repeated Route by_target = 9 [(revtree.child_node) = {key: \"to\"}];";
@@ -121,6 +124,7 @@ class ConversionsTest {
     }
 
     @Test
+    @Tag("ci")
     void aSecretKeepsItsNumberAndTypeButCanBecomeAList() {
         assertThat(refusal("migrate", "--schema", schema("pw = 5", "pw = 15"))).contains("net.Device.pw holds secrets");
         assertThat(refusal("migrate", "--schema", schema("routes = 6", "routes = 16")))
@@ -187,6 +191,7 @@ class ConversionsTest {
     }
 
     @Test
+    @Tag("ci")
     void aFolderOfABranchWithAnotherMappingIsRefused() {
         String files = folder.resolve("config").toString();
         done("branch", "trial");
@@ -199,6 +204,7 @@ class ConversionsTest {
     }
 
     @Test
+    @Tag("ci")
     void blameWithClearedPartsNeverNamesTheMigration() {
         String nested = PROTO.replace("string mtu = 4;", "Link link = 14;") + "message Link { int32 speed = 1; }";
         done("migrate", "--schema", revtree.file("net.proto", nested).toString(), "--drop", "mtu");
@@ -218,6 +224,7 @@ class ConversionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"c", "7"})
+    @Tag("ci")
     void anUndoIsRefusedOnlyForItsOwnValueThatDoesNotFit(String id) {
         String device = "/devices/" + id;
         done("mv", "/devices/b", device);
@@ -232,6 +239,7 @@ class ConversionsTest {
     }
 
     @Test
+    @Tag("ci")
     void anUndoAtAPositionIsRefusedIfAnotherValueDoesNotFit() {
         String proto = PROTO.replace("Network {", "Network { repeated Slot slots = 7 [(revtree.child_node) = {}];")
                 + "message Slot { string card = 1; string size = 2; }";

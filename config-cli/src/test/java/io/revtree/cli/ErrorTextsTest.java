@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class ErrorTextsTest {
     private static final Pattern VARIABLE = Pattern.compile("(?:String|var) (\\w+) =[^;]*" + SOURCE);
 
     @Test
+    @Tag("ci")
     void onlyTheListedClassesTakeTheTextOfAnErrorApart() throws IOException {
         Set<String> found = new TreeSet<>();
         try (DirectoryStream<Path> modules = Files.newDirectoryStream(Path.of(".."), "{config,store,revtree}-*")) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -276,6 +277,7 @@ class ExportFolderTest {
     }
 
     @Test
+    @Tag("ci")
     void sealingAndRekeyingKeepCommentsButNoPlainSecretInAnAnchor() throws IOException {
         String key = folder.resolve("tree.key").toString();
         Keyring.generate(Path.of(key));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ class FindConditionsTest {
             password~null -> is a secret
             password~hunter=2 -> is a secret
             """)
+    @Tag("ci")
     void aConditionThatCannotHoldIsRefusedBySearchesAndEdits(String condition, String words) {
         assertThat(List.of(
                         revtree.run("find", "/devs/*", condition), revtree.run("rm", "/devs/*", "--where", condition)))

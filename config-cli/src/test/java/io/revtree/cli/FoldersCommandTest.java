@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class FoldersCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void aBaseWithDriftSurvivesTheRenamingOfAField(@TempDir Path folder) {
         String proto = """
                 syntax = "proto3";

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -240,6 +241,7 @@ class InferTest {
     }
 
     @Test
+    @Tag("ci")
     void subdirectoriesSingleFilesAndTablesBecomeChildrenOfTheRoot() {
         revtree.file("in/README.md", "text");
         revtree.file("in/.git/x.json", "{");
@@ -293,6 +295,7 @@ class InferTest {
     }
 
     @Test
+    @Tag("ci")
     void randomDocumentsComeBackAsEqualData() {
         long seed = Long.getLong("revtree.seed", 1);
         Random random = new Random(seed);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +148,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void secretsStayReadableAndNoConflictShowsADroppedOne() {
         init();
         done("branch", "old");
@@ -175,6 +177,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void aRuleThatNamesARemovedFieldRefusesItAndTheOtherRulesStay() {
         init();
 
@@ -197,6 +200,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void undoPassesOverAMigrationAndNeverTakesItBack() {
         init();
         done("set", "/devs/b", "note=new", "legacy=z");
@@ -212,6 +216,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void aFolderKeepsItsBaseAndIsExportedAgainUnlessItHasEdits() throws IOException {
         init();
         String files = folder.resolve("config").toString();
@@ -245,6 +250,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void anOlderProposalLandsAndAPatternOfRightsOnARemovedFieldOnlyWarns() throws IOException {
         init();
         done("set", "/devs/b", "note=proposed", "--propose", "--author", "anna");
@@ -276,6 +282,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void onlyAdminsChangeTheSchemaAtAServerWithoutAnAccessFile() throws IOException {
         init();
         String schema = without("telnet");
@@ -295,6 +302,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void filesWithAnotherPackageNeedTheNewRoot() {
         init();
         String renamed = PROTO.replace("package net;", "package net.v2;");
@@ -327,6 +335,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void aMigrationOfProtectedNodesIsProposedAndShownAsAChangeOfTheSchema() throws IOException {
         init();
         String schema = without("modem");
@@ -356,6 +365,7 @@ class MigrateTest {
     }
 
     @Test
+    @Tag("ci")
     void aWatchWithPartialRightsHearsOfTheVisibleNodesInARemovedField() throws IOException {
         init();
         done("add", "/modems", "id=hidden");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class NestedValuesTest {
     }
 
     @Test
+    @Tag("ci")
     void anUndoThatWasCherryPickedIsTakenBackLikeAnyChange() {
         String field = "routes[0].cluster";
         revtree.run("branch", "lab").succeeds();

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the shell can be read from the bottom up, and that its commands reach a tree through the service. */
+@Tag("ci")
 class PackageOrderTest {
 
     private static final String CLI = "io.revtree.cli";

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +162,7 @@ class PlanScenarioTest {
     }
 
     @Test
+    @Tag("ci")
     void aPlanThatWasTakenBackComesAgain() throws IOException {
         begin("server");
         device("a", "vlan: 2");
@@ -365,6 +367,7 @@ class PlanScenarioTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"store", "server"})
+    @Tag("ci")
     void onlyTheFolderItselfExportsOtherPatternsUnderItsName(String door) throws IOException {
         begin(door);
         Path look = folder.resolve("look/config");

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ class ProtoTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {PROTO2, PROTO3, EDITION, EDITION_2024})
+    @Tag("ci")
     void theTextGivesTheSameFilesAgain(String source) throws IOException {
         FileDescriptorSet stored = stored(source);
         String text = text(stored);

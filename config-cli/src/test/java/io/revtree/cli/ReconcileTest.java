@@ -368,6 +368,7 @@ class ReconcileTest {
     }
 
     @Test
+    @Tag("ci")
     void aCommandIsKilledAtItsTimeOut() {
         try (RunningCommand push = start("/switches/b", "sleep 600", "--timeout", "1s", "--pause-after", "1")) {
             push.awaitPrinted("the command for /switches/b was killed");
@@ -397,6 +398,7 @@ class ReconcileTest {
     }
 
     @Test
+    @Tag("ci")
     void driftIsReportedOrRepaired() {
         String observer = script("observe.sh", "[ -e pushed ] || { echo 'the file is gone'; exit 1; }");
         try (RunningCommand push = start("/switches/b", "true", "--observe", observer, "--observe-every", "1s")) {

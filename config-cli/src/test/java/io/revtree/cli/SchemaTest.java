@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -225,6 +226,7 @@ class SchemaTest {
     }
 
     @Test
+    @Tag("ci")
     void branchesWithDifferentNewerSchemasCanBeMerged() {
         initSmallest();
         revtree.run("branch", "a").succeeds();

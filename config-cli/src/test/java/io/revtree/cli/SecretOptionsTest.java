@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -158,6 +159,7 @@ class SecretOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"undo /users/ann", "undo /users/ann password"})
+    @Tag("ci")
     void anUndoPassesOverARekeyAlsoAfterTheMarkIsRemoved(String undo) {
         Keyring key = key("lab.key");
         init("", "--secret", "User.password", "--seal-with", file(key)).commit();
@@ -198,6 +200,7 @@ class SecretOptionsTest {
     }
 
     @Test
+    @Tag("ci")
     void sealDropsOnlyAByteOrderMarkAndTheEndOfASingleLine() {
         String key = file(key("lab.key"));
         init("", "--secret", "User.password", "--seal-with", key).commit();

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class TablesTest {
     }
 
     @Test
+    @Tag("ci")
     void aTableIsReadAsSpreadsheetsSaveIt() throws IOException {
         String german = "NAME;Vlan;Serial No.;Role;Up;Power\r\na;7;Zürich;spine;TRUE;1,5\r\nb;8,0;x,y;Leaf;no;2,5";
         for (String table : List.of(
@@ -268,6 +270,7 @@ class TablesTest {
     }
 
     @Test
+    @Tag("ci")
     void anExportOfRandomValuesHasNoFormulaChangesNothingAndFillsAnEmptyTree() {
         long seed = Long.getLong("revtree.seed", 1);
         Random random = new Random(seed);

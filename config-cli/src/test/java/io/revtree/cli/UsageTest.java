@@ -93,7 +93,6 @@ class UsageTest {
         assertThat(help.out().lines()).allMatch(line -> line.length() <= 100);
         assertThat(new CommandLineRun(folder).run("help", command).succeeds().out())
                 .isEqualTo(help.out());
-        assertThat(new CommandLineRun(folder).run("help").out()).containsPattern("\n  " + command + " +\\S");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.service.text.TextInput;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -281,6 +282,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("ci")
     void aTooLargeImportIsRefused() {
         revtree.runWith(" ".repeat(TextInput.BYTES_MAX + 1), "import", "-").fails(1, "over 64 MiB", "--at-path");
     }

@@ -17,6 +17,7 @@ import io.revtree.service.access.Protection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** Tests that rights by path hold alike at all doors of a server. By default, anna has the service api and ben has everything. */
 class AccessScenarioTest extends Scenarios {
@@ -83,6 +84,7 @@ class AccessScenarioTest extends Scenarios {
     }
 
     @Scenario(notAt = STORE_SHELL, because = IS_ADMIN)
+    @Tag("ci")
     void tagsThatExistAndNamedBranchesAreForAdmins() {
         Grant team = new Grant(List.of(), List.of("/**"), List.of(), List.of(), List.of("main", "live", "team/*"));
         stage.access(new Policy(Map.of("anna", team), List.of(new Protection("live", List.of("/**"), 1))));

@@ -18,6 +18,7 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** Scenarios of requests that HTTP and gRPC have alike, and the shell in another form. */
 class ApiScenarioTest extends Scenarios {
@@ -77,6 +78,7 @@ class ApiScenarioTest extends Scenarios {
     @Scenario(
             notAt = {STORE_SHELL, SERVER_SHELL},
             because = API_ONLY)
+    @Tag("ci")
     void aReaderPlansALargeFolderAndChangesNothing() {
         door = as("rita");
         String large = WEB_FILE.replace("replicas: 9", "vendor: " + "x".repeat(300_000));

@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** Scenarios of commits that are taken back unless they are confirmed. The stage's server keeps the deadlines. */
 class ConfirmScenarioTest extends Scenarios {
@@ -45,6 +46,7 @@ class ConfirmScenarioTest extends Scenarios {
     }
 
     @Scenario
+    @Tag("ci")
     void everyKindOfWriteWaitsAndIsTakenBack() {
         door.setRef(BRANCH, "lab", "main");
         commit(Write.patch(DB, "{replicas: 40}").on("lab"));

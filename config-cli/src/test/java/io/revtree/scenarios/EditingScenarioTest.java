@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Scenarios of edits, their outcomes, and taking them back. */
 class EditingScenarioTest extends Scenarios {
@@ -100,6 +101,7 @@ class EditingScenarioTest extends Scenarios {
     }
 
     @Scenario
+    @Tag("ci")
     void concurrentWritersOfOneFieldAllCommit() {
         List<CompletableFuture<List<String>>> writers = IntStream.range(1, 5)
                 .mapToObj(writer -> inBackground(() -> IntStream.range(0, 4)

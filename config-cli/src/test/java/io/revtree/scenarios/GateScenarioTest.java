@@ -20,6 +20,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** Scenarios of checks and change ids. */
 class GateScenarioTest extends Scenarios {
@@ -58,6 +59,7 @@ class GateScenarioTest extends Scenarios {
     }
 
     @Scenario(notAt = STORE_SHELL, because = NO_CHECKS)
+    @Tag("ci")
     void aBranchWithChecksIsNotFastForwarded() {
         serveWithLimits();
         door.setRef(BRANCH, "lab", "main");

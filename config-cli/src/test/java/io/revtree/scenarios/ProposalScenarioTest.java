@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** Scenarios of changes that land after a review. Behind the server, the service api is protected, and everybody may approve. */
 class ProposalScenarioTest extends Scenarios {
@@ -70,6 +71,7 @@ class ProposalScenarioTest extends Scenarios {
     }
 
     @Scenario
+    @Tag("ci")
     void aChangeOfTheSchemaComesFirstAndVoidsAnApproval() {
         stage.administer("schema", "--rules");
         long id = proposeLab();
@@ -129,6 +131,7 @@ class ProposalScenarioTest extends Scenarios {
     }
 
     @Scenario
+    @Tag("ci")
     void everyKindOfWriteIsProposedOnceAndCanBeRejected() {
         door.setRef(BRANCH, "lab", "main");
         commit(SCALE_UP.on("lab"));

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 
 /** Scenarios of reads, searches, history and watches. */
 class ReadingScenarioTest extends Scenarios {
@@ -129,6 +130,7 @@ class ReadingScenarioTest extends Scenarios {
     }
 
     @Scenario
+    @Tag("ci")
     void theLogIsFilteredByAuthorAndTimeOnAllItsPages() {
         for (int n = 1; n <= 5; n++) {
             commit(patch(DB, "{replicas: " + 10 * n + "}").message("grow " + n));

@@ -23,6 +23,7 @@ import io.revtree.ConfigRoot;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 
 /** Scenarios of the rules in {@code ruled.proto}. */
 class RulesScenarioTest extends Scenarios {
@@ -125,6 +126,7 @@ class RulesScenarioTest extends Scenarios {
     }
 
     @Scenario
+    @Tag("ci")
     void aMergeOfTighterRulesKeepsViolationsOnlyOnRequest() {
         enterRules("ada");
         assertRefused(REFUSED, merge("strict"), "--keep-violations").containsExactly(VLAN_200);
@@ -133,6 +135,7 @@ class RulesScenarioTest extends Scenarios {
     }
 
     @Scenario
+    @Tag("ci")
     void aWriterNeitherTakesRulesBackNorBringsViolationsFromAnotherBranch() {
         enterRules("anna");
         assertThat(door.write(revert("strict").on("strict"))).isEqualTo(Outcome.UNCHANGED);

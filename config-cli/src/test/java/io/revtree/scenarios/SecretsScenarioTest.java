@@ -13,6 +13,7 @@ import io.revtree.scenarios.Door.Kind;
 import java.util.List;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -124,6 +125,7 @@ class SecretsScenarioTest {
     }
 
     @Scenario
+    @Tag("ci")
     void sealedTextsOutlastOtherEditsAndANewSecretKeepsItsChangeId(Kind kind) {
         Door anna = stage.door(kind, "anna");
         JsonObject read = anna.get(OLT).getAsJsonObject();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.NoTreeException;
+import io.revtree.Rounds;
 import io.revtree.behaviours.Housekeeper.Step;
 import io.revtree.internal.commit.refs.RefSnapshot;
 import io.revtree.sample.Voltha;
@@ -38,7 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 class KilledHousekeeperTest {
 
-    private static final int KILLS_EMBEDDED = 14;
+    /** Eight kills aim at each kind of step, and at the start. */
+    private static final int KILLS_EMBEDDED = Math.max(8, Rounds.of(14));
+
     private static final int KILLS_ON_SERVERS = 4;
     private static final int TREES = 2;
     private static final int START_MILLIS_MAX = 1_000;

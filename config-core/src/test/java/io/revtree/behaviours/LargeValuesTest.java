@@ -7,6 +7,7 @@ import io.revtree.sample.Note;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,7 @@ class LargeValuesTest extends TreeTestBase {
 
     @ParameterizedTest
     @ValueSource(ints = {PART - 100, PART - 10, PART, PART + 1, 2 * PART, 3_000_000})
+    @Tag("ci")
     void largeValuesAreReadUnchangedAndStoredInBlobsOfLimitedSize(int length) {
         String text = "abcdefghij".repeat(length / 10 + 1).substring(0, length);
         Note note = Note.newBuilder().setText(text).build();

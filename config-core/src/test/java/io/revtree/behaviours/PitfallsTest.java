@@ -40,6 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -223,6 +224,7 @@ class PitfallsTest extends TreeTestBase {
     }
 
     @Test
+    @Tag("ci")
     void valuesOverALimitAreRefusedWithoutEffect() {
         ConfigRoot root = create(base());
         Set<BlobId> before = blobs();

@@ -31,7 +31,7 @@ class StarvingTest {
      */
     private static final int FILE_BLOCKS_MAX = 3_000;
 
-    private static final int ROUNDS = Rounds.of(30);
+    private static final int ROUNDS = Math.max(8, Rounds.of(30));
 
     @TempDir
     @SuppressWarnings("NullAway.Init")

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -225,6 +226,7 @@ class VerificationTest extends TreeTestBase {
     /** After a repair or a lost ref, a collection must still make earlier prepared publishes fail. */
     @ParameterizedTest
     @ValueSource(strings = {"repaired from a copy collected more often", "with a lost epoch", "with an older epoch"})
+    @Tag("ci")
     void aCollectionDoesNotDeleteWhatIsBeingPublished(String how) {
         ConfigRoot root = createTree();
         root.prune(Retention.lastCommits(3).grace(Duration.ZERO));
@@ -289,6 +291,7 @@ class VerificationTest extends TreeTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"cannot be read", "is lost", "is an older one"})
+    @Tag("ci")
     void theCollectionEpochIsVerifiedAndRepaired(String how) {
         ConfigRoot root = createTree();
         root.collectGarbage();

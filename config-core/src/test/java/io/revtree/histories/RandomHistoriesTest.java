@@ -39,7 +39,7 @@ class RandomHistoriesTest {
 
     private static final long FIRST_SEED = Long.getLong("revtree.seed", 1);
     private static final int SEEDS = Integer.getInteger("revtree.histories", 1);
-    private static final int ATTEMPTS = Rounds.of(400);
+    private static final int ATTEMPTS = Math.max(100, Rounds.of(400));
     private static final Duration POLL = Duration.ofMillis(20);
 
     /** Longer than any commit of a hook takes. */

@@ -38,7 +38,7 @@ class WriterProcessesTest {
     private static final int ROUNDS = Integer.getInteger("revtree.histories", 1);
     private static final int PROCESSES = 4;
     private static final int THREADS = 2;
-    private static final int ATTEMPTS = Rounds.of(120);
+    private static final int ATTEMPTS = Math.max(30, Rounds.of(120));
 
     @Parameter
     @SuppressWarnings("NullAway.Init")

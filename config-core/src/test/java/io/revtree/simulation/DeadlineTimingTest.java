@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -228,6 +229,7 @@ class DeadlineTimingTest {
     }
 
     @Test
+    @Tag("ci")
     void aBusyWriterOfAnotherProcessStarvesNeitherACommitNorItsReturn() throws InterruptedException {
         simulate(() -> {
             Program maker = new Program(ZERO);

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -183,6 +184,7 @@ class FairnessTest {
     }
 
     @Test
+    @Tag("ci")
     void sixteenBusyProcessesShareTheBranchAndSpendTheirTurnsOnCommits() throws Exception {
         simulate(() -> {
             contend(16, 1);

@@ -82,6 +82,7 @@ class TlsSettingsTest {
 
     @Test
     @DisplayName("present a renewed certificate on new connections, once its key is there too")
+    @Tag("ci")
     void presentARenewedCertificate() throws IOException {
         renew("rsa.crt", "client.crt");
         renew("rsa-pkcs1.pem", "client.key");
@@ -97,6 +98,7 @@ class TlsSettingsTest {
 
     @Test
     @DisplayName("trust the authorities that the file names when a connection is made")
+    @Tag("ci")
     void trustRenewedAuthorities() throws IOException {
         renew("ec.crt", "ca.crt");
         SSLContext context = TlsSettings.of(StoreUrl.parse("x://h?ca=" + folder.resolve("ca.crt") + "&cert="

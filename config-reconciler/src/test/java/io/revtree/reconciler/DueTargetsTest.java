@@ -25,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which targets are called, and with which state. */
@@ -171,6 +172,7 @@ class DueTargetsTest extends Campuses {
     }
 
     @Test
+    @Tag("ci")
     void keysOfAnyLengthAndSpellingAreTargetsAndReads() {
         ConfigRoot root = create(0);
         List<String> names =

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +136,7 @@ class MovedTargetsTest extends Campuses {
         "+a a>b,          b",
         "-m +a,           -m a"
     })
+    @Tag("ci")
     void movesAddUpHoweverTheyArrive(String steps, String calls) {
         String start = root.head().commit().id().toString();
         for (String way : List.of("paused", "stopped", "merged")) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Single behaviours of reconcilers that take seconds or hours, in simulated time. */
@@ -87,6 +88,7 @@ class LongWaitsTest {
     }
 
     @Test
+    @Tag("ci")
     void aHolderThatCannotWorkLeavesTheLeaseToAnotherInstance() throws InterruptedException {
         simulate(() -> {
             Store failing = new Store();

@@ -13,6 +13,7 @@ import io.revtree.Keyring;
 import io.revtree.status.DeadlineStatus.State;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class StagedDeadlinesTest {
         "/sites/a/switches/s0, false",
         "/sites/a/switches/s0, true"
     })
+    @Tag("ci")
     void aRollbackEndsTheHaltOfADeadCanaryAcrossAResealing(String withSecret, boolean isRekeying, @TempDir Path folder)
             throws InterruptedException {
         Keyring keys = Keyring.generate(folder.resolve("key"));

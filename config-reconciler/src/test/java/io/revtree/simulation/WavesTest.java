@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The way of changes through the waves of ten switches: one, two and seven, with a soak of ten seconds. */
@@ -238,6 +239,7 @@ class WavesTest {
     }
 
     @Test
+    @Tag("ci")
     void valuesBeyondTheHundredthWaveFollowInAnotherRollout() throws InterruptedException {
         fleet.run(103, push -> push.waveBy("name").soak(Duration.ZERO), () -> {
             fleet.setMtu(2000);

@@ -28,6 +28,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,7 @@ class FoldersTest {
 
     @ParameterizedTest
     @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    @Tag("ci")
     void rekeyingsAreNeitherDriftNorConflictAndAreNotUndone(boolean isApplied, boolean isPruned) {
         ConfigRoot root = fleets.create();
         Device a = root.get(A, Device.class);
@@ -139,6 +141,7 @@ class FoldersTest {
 
     @ParameterizedTest
     @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    @Tag("ci")
     void aHotfixOfASecretIsStillOneAfterARekeying(boolean isApplied, boolean isPruned) {
         ConfigRoot root = fleets.create();
         Device a = root.get(A, Device.class);

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class HistoryTest {
     }
 
     @Test
+    @Tag("ci")
     void aWaitingCommitIsTakenBackAcrossAMarkingAndANewKeyWithoutTheKey() {
         ConfigRoot root = fleets.createUnmarked();
         root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))).transactVoid(edit -> {
@@ -329,6 +331,7 @@ class HistoryTest {
     }
 
     @Test
+    @Tag("ci")
     void aMergeDoesNotHandTheSecretsToTheKeyOfAnOutsider() {
         fleets.create().branch("side", "main");
         String outsider = Keyring.generate(fleets.folder.resolve("outsider")).publicKey();
@@ -371,6 +374,7 @@ class HistoryTest {
     }
 
     @Test
+    @Tag("ci")
     void markingExcusesOnlyTheViolationsThatTheEarlierRulesHad() {
         ConfigRoot old = fleets.createUnmarked();
         old.setField(A, "password", PLAIN.repeat(5));

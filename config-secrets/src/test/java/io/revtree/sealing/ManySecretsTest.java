@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class ManySecretsTest {
     }
 
     @Test
+    @Tag("ci")
     void aMarkANewKeyAndAMergeUseAllCores() {
         ConfigRoot root = fleets.createUnmarked();
         root.put("/", fleet(PLAIN));
@@ -99,6 +101,7 @@ class ManySecretsTest {
     }
 
     @Test
+    @Tag("ci")
     void theSecretsOfOneNodeAreSealedRekeyedAndMovedOnAllCores() {
         ConfigRoot root = fleets.create();
         Device.Builder device = device("a");

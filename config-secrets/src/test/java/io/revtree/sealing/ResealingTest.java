@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class ResealingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("ci")
     void aRevertOrARestoreDoesNotUndoIt(boolean isMarked) {
         ConfigRoot root = create(isMarked);
         root.put(A, everywhere("a", PLAIN));
@@ -73,6 +75,7 @@ class ResealingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("ci")
     void revertsCherryPicksAndTransactionsDoNotConflictWithIt(boolean isMarked) {
         ConfigRoot root = create(isMarked);
         root.branch("side", "main").remove(B);
@@ -93,6 +96,7 @@ class ResealingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("ci")
     void aMergeCarriesItInBothDirections(boolean isMarked) {
         ConfigRoot root = create(isMarked);
         root.add(A + "/spares", login("first", PLAIN));

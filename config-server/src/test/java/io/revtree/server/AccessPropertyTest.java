@@ -45,7 +45,7 @@ class AccessPropertyTest {
     private static final int FIRST_SEED =
             Integer.getInteger("revtree.access.from", Integer.getInteger("revtree.seed", 1));
     private static final int SEEDS =
-            Integer.getInteger("revtree.access.seeds", Boolean.getBoolean("revtree.long") ? 16 : 4);
+            Integer.getInteger("revtree.access.seeds", Boolean.getBoolean("revtree.long") ? 16 : 2);
 
     /** The most further seeds, for the lines that have only been refused so far. */
     private static final int EXTRA_SEEDS_MAX = 30;

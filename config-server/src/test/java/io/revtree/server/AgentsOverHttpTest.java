@@ -158,6 +158,7 @@ class AgentsOverHttpTest {
     }
 
     @Test
+    @Tag("ci")
     void aReportKeepsNoSecretOfAReadThatWasSwitchedOffMeanwhile() {
         HttpResponse<String> call = call("/devices/onu");
         web().registerForAgents(List.of(), false);
@@ -169,6 +170,7 @@ class AgentsOverHttpTest {
     }
 
     @Test
+    @Tag("ci")
     void aServerWithoutTheMemoryForACallSaysSoAndDropsNoSuccess() throws IOException {
         network.root
                 .with(CommitOptions.standard().ignoreRules())
@@ -207,6 +209,7 @@ class AgentsOverHttpTest {
     }
 
     @Test
+    @Tag("ci")
     void anAgentThatHasHungUpGetsNoCall() throws IOException {
         waiting().close();
         network.root.reconcilers().resume("web");

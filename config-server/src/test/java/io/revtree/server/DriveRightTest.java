@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class DriveRightTest {
     }
 
     @Test
+    @Tag("ci")
     void aFleetSharesItsCommonRights() {
         Region shared = permit("host-a").readable();
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class FoldersOverHttpTest {
     }
 
     @Test
+    @Tag("ci")
     void aFolderCanHaveMoreFilesThanACommitHasEdits() {
         String files = IntStream.rangeClosed(0, 10_000)
                 .mapToObj(n -> OLT.replace("olt-01", "onu-" + n))

@@ -19,8 +19,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,9 @@ class LargeTreeTest {
 
     private static final int PORTS = 49;
     private static final String PATCH = "application/merge-patch+json";
+
+    /** Between the commits beside an export, which would otherwise take a processor for as long as it lasts. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -97,6 +102,7 @@ class LargeTreeTest {
             new Thread(export).start();
             do {
                 longest = Math.max(longest, readAndCommit(++rounds));
+                LockSupport.parkNanos(PAUSE.toNanos());
             } while (!export.isDone());
             System.out.printf(
                     "exported %d nodes in %d ms, beside %d reads and as many commits; the longest took %d ms%n",

@@ -63,6 +63,7 @@ class MemoryBudgetTest {
     }
 
     @Test
+    @Tag("ci")
     void requestsThatDoNotFitTogetherAllSucceed() {
         try (ServedNetwork network = serve(LONG_WAIT_MILLIS)) {
             List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The answers about reconcilers that only servers give: marks, unsent changes, and their bounds. */
@@ -59,6 +60,7 @@ class ReconcilersOverServerTest {
     }
 
     @Test
+    @Tag("ci")
     void aChildBehindTheCountedTargetsIsNotTakenForApplied() {
         settled("/devices/*/ports/*", "").close();
         Device.Builder large = Device.newBuilder().setId("olt-00");

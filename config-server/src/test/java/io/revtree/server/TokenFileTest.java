@@ -59,6 +59,7 @@ class TokenFileTest {
     }
 
     @Test
+    @Tag("ci")
     void threadsLoseNoChangeOfEachOther() throws Exception {
         List<Callable<Boolean>> writers = new ArrayList<>();
         for (int i = 0; i < WRITERS; i++) {

@@ -96,6 +96,7 @@ class WatchOverHttpTest {
     }
 
     @Test
+    @Tag("ci")
     void aHeartBeatWhileAWatchBeginsDoublesNoEvent() throws IOException {
         try (ServedNetwork beating =
                 new ServedNetwork(builder -> builder.withoutLogin("anna").beatMillis(0))) {

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class KeyUseTest {
     }
 
     @Test
+    @Tag("ci")
     void anOldSecretReturnsPastANewKeyForThoseWhoMayRevealIt() {
         network.reseal();
         root.tag("old");
@@ -136,6 +138,7 @@ class KeyUseTest {
     }
 
     @Test
+    @Tag("ci")
     void aProposedSecretLandsPastANewKeyAsTheChangeThatAllReviewersSee() {
         network.reseal();
         team.head(null).write(set(OWN, SECRET + "=new"), COMMIT.by(Passage.PROPOSAL));

@@ -10,9 +10,11 @@ import io.revtree.ConfigDiff;
 import io.revtree.ConfigView;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each package of the service imports only those listed before it, and no request or answer touches a tree. */
+@Tag("ci")
 class PackageOrderTest {
 
     private static final String ACCESS = "io.revtree.service.access";

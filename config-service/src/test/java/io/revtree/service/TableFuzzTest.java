@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random tables and conditions are read or refused, and never end in another exception. */
@@ -90,6 +91,7 @@ class TableFuzzTest {
     }
 
     @Test
+    @Tag("ci")
     void anyTableIsReadOrRefused() {
         InputListener silent = new InputListener(done -> rows -> {}, errors -> {});
         assertReadOrRefused(
@@ -102,6 +104,7 @@ class TableFuzzTest {
     }
 
     @Test
+    @Tag("ci")
     void anyConditionIsTestedOrRefused() {
         assertReadOrRefused(
                 List.of("", "vlan", "id~", "labels.", "installed<", "vendor_settings.", "config.endpoints"),

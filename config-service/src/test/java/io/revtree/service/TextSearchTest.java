@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The search for a bare value in keys and leaves. */
@@ -113,6 +114,7 @@ class TextSearchTest {
     }
 
     @Test
+    @Tag("ci")
     void aPartEndsAtItsBoundOfNodesOrBytesWithoutAMatch() {
         Type.Builder many = Type.newBuilder();
         Type.Builder large = Type.newBuilder();

@@ -22,6 +22,7 @@ import io.revtree.service.request.Write;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class WorkingBranchTest {
     }
 
     @Test
+    @Tag("ci")
     void aProposalCatchesUpWithANewKeyAndGetsItsSecretAnew() {
         network.reseal();
         team.head(null).write(set(OWN, SECRET + "=new"), COMMIT.by(Passage.PROPOSAL));

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InventoryTest {
@@ -31,6 +32,7 @@ class InventoryTest {
     }
 
     @Test
+    @Tag("ci")
     void theJsonCanBeParsedIntoTheSameNetwork() throws IOException {
         Network.Builder read = Network.newBuilder();
         JsonFormat.parser()

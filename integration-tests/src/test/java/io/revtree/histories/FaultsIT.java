@@ -42,9 +42,6 @@ class FaultsIT {
 
     private static final boolean LONG = Boolean.getBoolean("revtree.it.long");
 
-    /** Topologies of one server each. Those of several servers belong to long runs. */
-    private static final Set<Topology> SHORT = Set.of(Topology.REDIS, Topology.ETCD);
-
     /**
      * Topologies of several servers that clients reach only through their URL, so that a proxy can cut off one writer.
      */
@@ -90,7 +87,7 @@ class FaultsIT {
             })
     void everyAcknowledgedCommitIsThereOnceAndAllWritersContinue(Topology topology) throws Exception {
         assumeTrue(
-                LONG || SHORT.contains(topology),
+                LONG || topology == Topology.REDIS,
                 "faults on " + topology.label() + " belong to long runs: -Drevtree.it.long=true");
         String what = "seed " + SEED + " of faults on " + topology.label();
         try (Servers servers = Stand.start(topology)) {

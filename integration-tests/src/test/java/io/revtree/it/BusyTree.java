@@ -31,7 +31,7 @@ public final class BusyTree implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     /** Pause of the other threads, which would otherwise take the processors from the servers. */
-    private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final String url;
     private final KvStore store;

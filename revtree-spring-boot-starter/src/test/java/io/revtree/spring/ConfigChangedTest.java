@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -206,6 +207,7 @@ class ConfigChangedTest {
     }
 
     @Test
+    @Tag("ci")
     void blockedMethodsDelayTheEndOnlyOnce() {
         int count = 10;
         CountDownLatch calls = new CountDownLatch(count);

@@ -30,6 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -418,6 +419,7 @@ class ConfigReconcilerTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
+    @Tag("ci")
     void aWrongMethodEndsTheStartAndLeavesNoInstance(Class<?> bean, String reason) {
         refuses(pushing.withBean(bean), reason);
         assertThat(reconcilers.list()).allMatch(status -> status.instance() == null);

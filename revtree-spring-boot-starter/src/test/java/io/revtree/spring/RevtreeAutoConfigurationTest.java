@@ -15,6 +15,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -129,6 +130,7 @@ class RevtreeAutoConfigurationTest {
     }
 
     @Test
+    @Tag("ci")
     void aRetentionOutOfRangeStopsTheStart() {
         for (String wrong : new String[] {"age=-30d", "age=30", "commits=0", "grace=-1h", "interval=0s"}) {
             application

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +163,7 @@ class CompletionTest {
                 "revtree get --at=/a       | a        | /a",
                 "x=1; revtree get /ü       | über     | /über"
             })
+    @Tag("ci")
     void bashGetsOnlyWhatItReplacesWithTheQuotesThatItNeeds(String line, String key, String inserted) {
         BashLine parsed = BashLine.parse(line, " \t\n\"'@><=;|&(:");
         String word = parsed.words().get(parsed.words().size() - 1);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -176,6 +177,7 @@ class DeviceFlowTest {
     }
 
     @Test
+    @Tag("ci")
     void anIssuerWithItsOwnAuthorityNeedsThatFile() throws IOException {
         Path certificate = TLS.resolve("first.crt");
         TlsSettings tls = TlsSettings.of(

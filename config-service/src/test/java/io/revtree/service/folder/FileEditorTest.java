@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -151,6 +152,7 @@ class FileEditorTest {
     }
 
     @Test
+    @Tag("ci")
     void randomChangesKeepAllOtherLinesOfRandomFiles() {
         long first = Long.getLong("revtree.seed", 1);
         for (long seed = first; seed < first + Integer.getInteger("revtree.rounds", 300); seed++) {

@@ -15,6 +15,7 @@ import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.FieldValues;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests for reading and printing JSON with dynamic messages. */
@@ -26,6 +27,7 @@ class JsonTest {
     private final FieldValues fields = new FieldValues(new JsonCodec(Network.getDescriptor()));
 
     @Test
+    @Tag("ci")
     void theInventoryIsReadAndPrintedWithoutLoss() {
         Message read = json.parse(Format.JSON.source(Inventory.json()), Network.getDescriptor(), "inventory.json");
         assertThat(read.toByteString()).isEqualTo(Inventory.network().toByteString());

@@ -11,6 +11,7 @@ import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests for the forms of YAML that other programs write: tags, escapes, keys, anchors and empty documents. */
@@ -204,6 +205,7 @@ class YamlFormsTest {
     }
 
     @Test
+    @Tag("ci")
     void longScalarsAreReadWhateverTheyResemble() {
         for (String text :
                 List.of("1" + ":11".repeat(100_000) + "x", "1" + "_".repeat(300_000) + "x", "QUJD".repeat(1 << 20))) {

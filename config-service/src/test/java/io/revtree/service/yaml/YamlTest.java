@@ -62,6 +62,7 @@ class YamlTest {
     }
 
     @Test
+    @Tag("ci")
     void theInventoryIsPrintedAndReadWithoutLoss() {
         Message inventory = Inventory.network();
         assertReads(printed(inventory), inventory);
@@ -233,6 +234,7 @@ class YamlTest {
     }
 
     @Test
+    @Tag("ci")
     void jsonIsReadAsYaml() {
         assertReads(Inventory.json(), Inventory.network());
         assertReads(

@@ -11,9 +11,11 @@ import io.revtree.it.stand.TlsFront;
 import io.revtree.it.stand.Topology;
 import io.revtree.store.KvStores;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Cassandra store, readers and writers at work")
+@Tag("full")
 class CassandraBusyIT {
 
     @Test

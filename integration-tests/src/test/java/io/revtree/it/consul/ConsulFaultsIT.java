@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("When a Consul server fails,")
@@ -126,6 +127,7 @@ class ConsulFaultsIT {
 
     @Test
     @DisplayName("being the leader of three, writers go on by themselves and no acknowledged write is lost or doubled")
+    @Tag("full")
     void writersGoOnWhenTheLeaderIsKilled() {
         try (Servers servers = start(Topology.CONSUL_THREE_ACL)) {
             String url = servers.url(tree);

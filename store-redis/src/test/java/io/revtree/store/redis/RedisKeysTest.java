@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ class RedisKeysTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"a", "a}b", "{a}", "}{", "%7D"})
     @DisplayName("are in one slot, whether a server takes the first or the outermost braces for the tag:")
+    @Tag("ci")
     void areInOneSlotOnEveryServer(String prefix) {
         long seed = Long.getLong("revtree.seed", 1);
         Random random = new Random(seed);

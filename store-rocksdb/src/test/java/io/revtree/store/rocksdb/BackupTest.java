@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class BackupTest {
 
     @Test
     @DisplayName("made while a thread commits has all earlier commits, each whole, and replaces the lost store")
+    @Tag("ci")
     void isMadeWhileTheStoreIsWritten() throws Exception {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         AtomicLong acknowledged = new AtomicLong();

@@ -16,6 +16,7 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Merge bases, and walks over all parents. */
@@ -170,6 +171,7 @@ class MergeBasesTest {
     }
 
     @Test
+    @Tag("ci")
     void aLongHistoryWithMergesIsWalkedWithOneCallForAHundredCommits() {
         int count = Integer.getInteger("revtree.test.commits", 25_000);
         Random random = new Random(1);

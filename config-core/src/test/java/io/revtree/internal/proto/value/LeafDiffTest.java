@@ -27,6 +27,7 @@ import io.revtree.store.KvStores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LeafDiffTest {
@@ -173,6 +174,7 @@ class LeafDiffTest {
 
     /** Comparing each pair of these elements would not end within the limit of a test. */
     @Test
+    @Tag("ci")
     void aLongListInWhichEveryElementChangedAndShiftedIsAligned() {
         List<Route> before =
                 IntStream.range(0, 10_000).mapToObj(i -> route("r" + i)).toList();

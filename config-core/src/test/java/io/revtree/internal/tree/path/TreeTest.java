@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TreeTest {
@@ -280,6 +281,7 @@ class TreeTest {
         }
 
         @Test
+        @Tag("ci")
         void anOversizedResultIsRefusedWithAnAlternative() {
             Note large = Note.newBuilder().setText("x".repeat(30 << 20)).build();
             Tree tree =

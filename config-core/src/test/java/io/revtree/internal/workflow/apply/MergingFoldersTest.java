@@ -34,6 +34,7 @@ import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore.Call;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules by which files are merged into a tree. */
@@ -313,6 +314,7 @@ class MergingFoldersTest extends Applying {
     }
 
     @Test
+    @Tag("ci")
     void aPlanOfManyFilesWritesNothingAndReadsLittle() {
         other.transactVoid(edit -> {
             for (int i = 0; i < 2_000; i++) {
