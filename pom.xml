@@ -983,7 +983,7 @@
                   <revtree.it.url>memory:{tree}</revtree.it.url>
                   <revtree.leaves.tries>100</revtree.leaves.tries>
                   <revtree.regions.seeds>15</revtree.regions.seeds>
-                  <revtree.rounds.divisor>32</revtree.rounds.divisor>
+                  <revtree.rounds.divisor>16</revtree.rounds.divisor>
                   <revtree.sim.seeds>2</revtree.sim.seeds>
                   <revtree.yaml.runs>500</revtree.yaml.runs>
                   <revtree.yaml.seeds>500</revtree.yaml.seeds>

@@ -1,6 +1,6 @@
 package io.revtree;
 
-/** Number of rounds of a random test: all with {@code -Drevtree.long=true}, one in 32 in the quick tier, and otherwise one in 8. */
+/** Number of rounds of a random test: all with {@code -Drevtree.long=true}, a sixteenth in the quick tier, and otherwise an eighth. */
 public final class Rounds {
 
     private static final boolean LONG = Boolean.getBoolean("revtree.long") || Boolean.getBoolean("revtree.it.long");
