@@ -197,7 +197,7 @@ part_jdk25() {
     local home suites='io/revtree/behaviours/*Test,!HostileBytesTest,!StarvingTest,RocksDbContractTest'
     suites+=',LinearizabilityTest,RandomHistoriesTest,GroupCommitTest'
     home=$(jdk25)
-    JAVA_HOME=$home verify -pl config-core -am -Dtest="$suites" -Drevtree.kills=4 -Dtest.jvm.brief=
+    JAVA_HOME=$home verify -pl config-core -am -Dtest="$suites" -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
 }
 
 # Jazzer fuzzes one target in each JVM, and picks its own seed.

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +37,6 @@ class DemonstrationIT {
     }
 
     @Test
-    @Tag("full")
     void theDemonstrationSucceedsTwiceInTheSameFolder() throws Exception {
         ProgramRun second = run(List.of("demo", "here")).succeeds();
         assertThat(second.err()).doesNotContain("io.revtree");
@@ -136,7 +134,6 @@ class DemonstrationIT {
     }
 
     @Test
-    @Tag("full")
     void theCommandsOnTheStoreRunInAShell() throws Exception {
         String launcher = "revtree() { " + REVTREE + "\"$@\" 2>&1 || echo \"exit $? of $1\"; }\n";
         Files.writeString(

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -159,7 +158,6 @@ class PageConcurrencyIT {
     }
 
     @Test
-    @Tag("full")
     void editsOfDifferentFieldsOfAChildWithoutAKeyAreBothKept() {
         network.root.add("/notes", Note.newBuilder().setText("first").build());
         try (Browser browser = Browser.open(network.server)) {

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -302,7 +301,6 @@ class PageReconcilersIT {
     }
 
     @Test
-    @Tag("full")
     void aRetryThatFailsAgainIsSeenAndItsErrorHasNoColourCodes() throws Exception {
         try (Reconciler push = start();
                 Browser browser = Browser.open(network.server)) {

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -230,7 +229,6 @@ class PageTableIT {
     }
 
     @Test
-    @Tag("full")
     void aFilterThatReachesItsBoundSaysSoAndGoesOn() {
         try (ServedNetwork network = fleet(10_001);
                 Browser browser = Browser.open(network.server)) {

@@ -165,7 +165,6 @@ class SmallHeapTest {
     }
 
     @Test
-    @Tag("full")
     void manyRequestsThatCanNeverFitAreRefused() throws Exception {
         List<Callable<String>> requests = new ArrayList<>();
         for (Shape shape : DenseBodies.all()) {
