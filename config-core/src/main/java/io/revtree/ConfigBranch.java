@@ -137,10 +137,11 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Begins a transaction on the newest state that this process knows.
+     * Begins a transaction on the newest state in the store.
      *
      * @return the transaction, which must be committed or closed
      * @throws RejectedChangeException in a before hook of this branch; use {@link #transact} there
+     * @throws io.revtree.store.StoreUnavailableException if the head cannot be read
      */
     public ConfigTransaction begin() {
         return begin(ConfigPath.ROOT);
@@ -189,8 +190,9 @@ public class ConfigBranch extends TreeEditor {
 
     /** Begins a transaction whose paths are relative to a node. */
     final ConfigTransaction begin(ConfigPath place) {
-        BranchHead base = knownHead();
+        checkOpen();
         branch.hooks().refuseInBeforeHook();
+        BranchHead base = branch.refreshForWrite();
         return new ConfigTransaction(repository, branch, ConfigTransaction.Base.of(base), place, options);
     }
 
@@ -220,8 +222,17 @@ public class ConfigBranch extends TreeEditor {
      *     requested
      */
     public ConfigProxy proxy(String path, boolean exclusive) {
-        ConfigPath place = tree().locate(absolute(path));
-        return new ConfigProxy(this, branch.hooks(), place, exclusive);
+        return new ConfigProxy(this, branch.hooks(), locate(absolute(path)), exclusive);
+    }
+
+    /** Returns the tree's spelling of a node's path. Another process may just have added the node. */
+    private ConfigPath locate(ConfigPath path) {
+        try {
+            return tree().locate(path);
+        } catch (NodeNotFoundException e) {
+            branch.refreshForWrite();
+            return tree().locate(path);
+        }
     }
 
     /**
@@ -278,6 +289,12 @@ public class ConfigBranch extends TreeEditor {
     public PreparedCommit prepare(Consumer<ConfigTransaction> edits) {
         checkOpen();
         return transactions.prepare(edits);
+    }
+
+    /** See {@link io.revtree.internal.bridge.Bridge#prepareRefreshed}. */
+    final PreparedCommit prepareRefreshed(Consumer<ConfigTransaction> edits) {
+        checkOpen();
+        return transactions.prepareRefreshed(edits);
     }
 
     /**

@@ -92,7 +92,7 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
     }
 
     /**
-     * Begins a transaction on the newest state that this process knows. Its paths are relative to the proxy's node too.
+     * Begins a transaction on the newest state in the store. Its paths are relative to the proxy's node too.
      *
      * @return the transaction, which must be committed or closed
      */

@@ -435,7 +435,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @throws InvalidNameException if a tag cannot have this name
      */
     public Commit tag(String name) {
-        return tagRefs().set(name, knownHead().commit());
+        return tagRefs().set(name, newest().commit());
     }
 
     /**

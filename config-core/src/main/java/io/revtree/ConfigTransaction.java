@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A set of edits that become one commit. It reads the tree as it was when the transaction began, together with its own
  * edits, which others see only after the commit. A transaction that is cancelled, or closed without a commit, leaves
- * nothing behind.
+ * nothing behind. It sees every commit that was acknowledged before it began, whichever process made it.
  *
  * <p>Commits that others make meanwhile are merged field by field and child by child. If both sides changed the same
  * place differently, nothing is committed and {@link #commit} throws {@link MergeConflictException};
@@ -410,10 +410,6 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      * content when this transaction began, or others change it before the commit, that is a conflict. Changes by others
      * elsewhere are merged.
      *
-     * <p>This process may not know the content yet, because another one has just committed it.
-     * {@link ConfigBranch#transact} then runs the edits again on the newest state. Before {@link ConfigBranch#begin()},
-     * call {@link ConfigBranch#refresh}.
-     *
      * @param path the path of a node or a container
      * @param depth the depth for which the hash was made
      * @param content the hash, from {@link #revision} or {@link ConfigSnapshot#revision(String, int)}
@@ -699,11 +695,6 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return lacksContent;
     }
 
-    /** Returns whether a tree has all content that this transaction requires. */
-    boolean isContentIn(Tree tree) {
-        return conditions.isContentIn(tree);
-    }
-
     /**
      * Ends the transaction and discards its edits.
      *
@@ -729,7 +720,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         worktree.end();
     }
 
-    private Base base() {
+    Base base() {
         Base began = base;
         if (began == null) {
             throw new ClosedTransactionException("transaction " + id() + " has ended; begin a new one");

@@ -38,6 +38,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public PreparedCommit prepareRefreshed(ConfigBranch branch, Consumer<ConfigTransaction> edits) {
+        return branch.prepareRefreshed(edits);
+    }
+
+    @Override
     public ConfigDiff unconverted(ConfigDiff diff) {
         return diff.unconverted();
     }

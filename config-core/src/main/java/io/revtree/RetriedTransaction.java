@@ -9,6 +9,7 @@ import io.revtree.internal.util.thread.SystemCalls;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Runs edits in a transaction, and again on the newest state, with backoff, while others conflict. Thread-safe. */
 final class RetriedTransaction {
@@ -30,7 +31,7 @@ final class RetriedTransaction {
         Worktree joined = branch.hooks().currentWorktree();
         // Edits that expect a change or have a deadline need a commit of their own, which a before hook is refused.
         if (joined == null || options.needsOwnCommit()) {
-            return retry(edits);
+            return retry(this::newest, edits);
         }
         repository.checks().refuseInCheck();
         return ConfigTransaction.within(joined, repository, branch, options.isStrict(), edits);
@@ -38,6 +39,15 @@ final class RetriedTransaction {
 
     /** Returns edits as {@link ConfigBranch#prepare} describes. */
     PreparedCommit prepare(Consumer<ConfigTransaction> edits) {
+        return prepare(this::newest, edits);
+    }
+
+    /** Returns the same for a caller that has just read the head. */
+    PreparedCommit prepareRefreshed(Consumer<ConfigTransaction> edits) {
+        return prepare(branch::head, edits);
+    }
+
+    private PreparedCommit prepare(Supplier<BranchHead> first, Consumer<ConfigTransaction> edits) {
         return new PreparedCommit() {
             @Override
             public ConfigPreview preview() {
@@ -49,7 +59,7 @@ final class RetriedTransaction {
 
             @Override
             public CommitOutcome submit() {
-                return retry(transaction -> {
+                return retry(first, transaction -> {
                             edits.accept(transaction);
                             transaction.repeatOnConflict(edits, options);
                             return transaction;
@@ -59,7 +69,7 @@ final class RetriedTransaction {
         };
     }
 
-    private <R> R retry(Function<ConfigTransaction, R> edits) {
+    private <R> R retry(Supplier<BranchHead> first, Function<ConfigTransaction, R> edits) {
         long began = SystemCalls.nanoTime();
         long limit = repository.settings().commitTimeout().toNanos();
         Retries retries = new Retries(TRIES_MAX);
@@ -68,8 +78,7 @@ final class RetriedTransaction {
             if (lost != null) {
                 branch.follow(); // the head known before the pause is outdated
             }
-            // The expected change may come from a preview in another process, which knew a newer head.
-            BranchHead base = options.expected() == null ? branch.head() : newest();
+            BranchHead base = lost == null ? first.get() : branch.head();
             ConfigTransaction transaction = begin(base);
             try (transaction) {
                 R result = edits.apply(transaction);
@@ -81,26 +90,18 @@ final class RetriedTransaction {
                     return result;
                 } catch (ContentionException | MergeConflictException e) {
                     if (transaction.lacksContent()) {
-                        throw e; // to the catch clause below
+                        throw e;
                     }
                     lost = e;
                 }
-            } catch (RuntimeException e) {
-                if (!beganOutdated(transaction, base, e)) {
-                    throw e;
+            } catch (PrunedRevisionException e) {
+                if (newest() == base) {
+                    throw e; // another revision than the base was pruned
                 }
                 lost = e;
             }
         }
         throw Objects.requireNonNull(lost);
-    }
-
-    /** Returns whether a transaction failed because it began on an outdated state, so that another try may succeed. */
-    private boolean beganOutdated(ConfigTransaction transaction, BranchHead base, RuntimeException fault) {
-        if (fault instanceof PrunedRevisionException) {
-            return newest() != base; // if the branch did not move, another revision than the base was pruned
-        }
-        return transaction.lacksContent() && transaction.isContentIn(newest().tree());
     }
 
     private ConfigTransaction begin(BranchHead base) {
@@ -111,6 +112,7 @@ final class RetriedTransaction {
 
     private BranchHead newest() {
         repository.checkOpen();
-        return branch.refresh();
+        branch.hooks().refuseInBeforeHook();
+        return branch.refreshForWrite();
     }
 }

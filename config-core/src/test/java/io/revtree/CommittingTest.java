@@ -354,8 +354,8 @@ class CommittingTest {
     @Test
     void transactThrowsFaultsOfTheStoreWithoutRetrying() {
         int[] tries = {0};
-        store.downFrom(1);
         assertThatThrownBy(() -> root.transactVoid(tx -> {
+                    store.downFrom(1);
                     tries[0]++;
                     tx.remove("/adapters/1");
                 }))
@@ -469,10 +469,10 @@ class CommittingTest {
 
     @Test
     void aCommitWhoseAnswerWasLostIsFoundBelowCommitsOfOthers() {
-        store.fail(Call.PUBLISH, 1, Fault.LOST_ANSWER).before(Call.READ_REF, 1, () -> other.remove("/adapters/0"));
         TransactionId id;
         Commit commit;
         try (ConfigTransaction tx = root.begin()) {
+            store.fail(Call.PUBLISH, 1, Fault.LOST_ANSWER).before(Call.READ_REF, 1, () -> other.remove("/adapters/0"));
             tx.remove("/adapters/1");
             id = tx.id();
             commit = tx.commit();

@@ -93,7 +93,7 @@ class StaleHeadTest {
     }
 
     @Test
-    void outdatedContentThatOnlyThisRootStillKnowsIsAConflictAfterOneMoreTry() {
+    void outdatedContentThatOnlyThisRootStillKnowsIsAConflictWithoutFurtherTries() {
         RevisionId outdated = root.head().revision("/adapters/1", 0);
         Sample.set(other, "1", "theirs");
         AtomicInteger tries = new AtomicInteger();
@@ -102,14 +102,14 @@ class StaleHeadTest {
                     tx.require("/adapters/1", 0, outdated).remove("/adapters/1");
                 }))
                 .isInstanceOf(MergeConflictException.class);
-        assertThat(tries).hasValue(2);
+        assertThat(tries).hasValue(1);
     }
 
     @Test
     void requiredContentThatATransactionDidNotBeginWithIsAConflict() {
-        other.update("/adapters/1", Sample.adapter("1", "theirs"));
-        RevisionId read = other.head().revision("/adapters/1", 0);
-        try (ConfigTransaction tx = root.begin().require("/adapters/1", 0, read)) {
+        try (ConfigTransaction tx = root.begin()) {
+            other.update("/adapters/1", Sample.adapter("1", "theirs"));
+            tx.require("/adapters/1", 0, other.head().revision("/adapters/1", 0));
             tx.update("/adapters/1", Sample.adapter("1"));
             assertThat(tx.preview().conflicts()).extracting(Conflict::path).containsExactly("/adapters/1");
             assertThatThrownBy(tx::commit).isInstanceOf(MergeConflictException.class);
@@ -119,11 +119,13 @@ class StaleHeadTest {
     @ParameterizedTest
     @ValueSource(strings = {"/adapters/1", "/adapters/new", "/adapters", "/"})
     void aTransactionRunsAgainIfARequiredPathChangedAlthoughItsEditsChangeNothing(String required) {
-        other.transactVoid(tx -> {
-            Sample.set(tx, "1", "theirs");
-            tx.add("/adapters", Sample.adapter("new"));
-        });
+        AtomicInteger tries = new AtomicInteger();
+
         root.transactVoid(tx -> {
+            if (tries.incrementAndGet() == 1) {
+                Sample.set(other, "1", "theirs");
+                other.add("/adapters", Sample.adapter("new"));
+            }
             tx.require(required);
             Sample.set(tx, "1", "");
             if (tx.exists("/adapters/new")) {
@@ -132,6 +134,46 @@ class StaleHeadTest {
         });
         assertThat(Sample.version(other.refresh(), "1")).isEmpty();
         assertThat(other.exists("/adapters/new")).isFalse();
+    }
+
+    @Test
+    void aTagNamesTheCommitOfAnotherRoot() {
+        other.remove("/adapters/1");
+
+        assertThat(root.tag("good")).isEqualTo(other.head().commit());
+    }
+
+    @Test
+    void anEditDoesNotReadTheHeadAndATransactionReadsItOnce() {
+        try (FaultyStore counted = FaultyStore.over(KvStores.open(url), 1);
+                ConfigRoot writer = ConfigRoot.load(counted, Sample.base())) {
+            long before = headReads(counted);
+
+            writer.update("/adapters/1", Sample.adapter("1", "edit"));
+            assertThat(headReads(counted)).isEqualTo(before);
+
+            writer.transactVoid(tx -> Sample.set(tx, "1", "transaction"));
+            assertThat(headReads(counted)).isEqualTo(before + 1);
+        }
+    }
+
+    private static long headReads(FaultyStore store) {
+        return store.events().stream()
+                .filter(event -> event.call() == Call.READ_REF && "heads/main".equals(event.subject()))
+                .count();
+    }
+
+    @Test
+    void aTransactionOutlastsAFailedReadOfTheHead() {
+        try (FaultyStore faulty = FaultyStore.over(KvStores.open(url), 1);
+                ConfigRoot writer = ConfigRoot.load(faulty, Sample.base())) {
+            Sample.set(other, "1", "theirs");
+            faulty.fail(Call.READ_REF, 1, FaultyStore.Fault.UNAVAILABLE);
+
+            writer.transactVoid(tx -> Sample.set(tx, "1", ""));
+        }
+
+        assertThat(Sample.version(other.refresh(), "1")).isEmpty();
     }
 
     @Test

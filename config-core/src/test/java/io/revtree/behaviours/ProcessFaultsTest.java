@@ -54,13 +54,14 @@ class ProcessFaultsTest extends TreeTestBase {
 
     /** Adds a child in its own commit. Returns whether it was acknowledged. */
     private boolean add(ConfigRoot root, String child) {
-        ConfigTransaction transaction = root.begin();
-        try (transaction) {
+        TransactionId id = TransactionId.random(); // for a transaction that cannot begin
+        try (ConfigTransaction transaction = root.begin()) {
+            id = transaction.id();
             transaction.add("/adapters", adapter(child));
             acknowledged.put(child, transaction.commit());
             return true;
         } catch (RuntimeException | Error e) {
-            failed.put(child, new Failure(child, transaction.id(), e));
+            failed.put(child, new Failure(child, id, e));
             return false;
         }
     }

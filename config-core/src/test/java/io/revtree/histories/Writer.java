@@ -16,6 +16,7 @@ import io.revtree.ContentionException;
 import io.revtree.MergeConflictException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.TransactionBases;
 import io.revtree.histories.Request.Kind;
 import io.revtree.histories.Request.Made;
 import io.revtree.histories.Request.Preview;
@@ -37,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Thread that edits the branches of one root at random, by a seed, and keeps a journal. */
 public final class Writer {
 
-    private static final int BEGIN_TRIES_MAX = 1_000;
     private static final int VENDOR_LENGTH_MAX = 100;
 
     /** Members of a oneof, which the model treats as a single field. */
@@ -126,16 +126,9 @@ public final class Writer {
     private record Begun(ConfigTransaction tx, CommitId base, long at) {}
 
     private Begun begin(ConfigBranch branch) {
-        for (int i = 0; i < BEGIN_TRIES_MAX; i++) {
-            long at = journal.tick();
-            CommitId before = newest(branch);
-            ConfigTransaction tx = branch.begin();
-            if (newest(branch).equals(before)) {
-                return new Begun(tx, before, at);
-            }
-            tx.close();
-        }
-        throw new IllegalStateException("others commit too fast to tell what a transaction begins with");
+        long at = journal.tick();
+        ConfigTransaction tx = branch.begin();
+        return new Begun(tx, TransactionBases.of(tx), at);
     }
 
     private static CommitId newest(ConfigBranch branch) {

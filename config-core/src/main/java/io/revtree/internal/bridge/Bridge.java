@@ -192,6 +192,9 @@ public interface Bridge {
      */
     Message recall(ConfigTransaction transaction, String path, FieldPath field, String revision);
 
+    /** Prepares edits as {@link ConfigBranch#prepare} does, for a request that has refreshed the branch. That saves a read of the head. */
+    PreparedCommit prepareRefreshed(ConfigBranch branch, Consumer<ConfigTransaction> edits);
+
     /**
      * Makes a transaction conflict with each visible change of others that passes a test, and with any change of the schema. Unlike a
      * required container, this lets an edit of many nodes land while others write among them.

@@ -21,6 +21,7 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.folder.PreparedApply;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.FolderOutcome;
@@ -303,7 +304,7 @@ final class RootHead extends SnapshotState implements TreeHead {
                 throw RequestException.malformed(
                         "take and onto decide conflicts with the commits since base; give base too");
             }
-            return end(target.prepare(edits), options);
+            return end(Bridge.CORE.prepareRefreshed(target, edits), options);
         }
         try (ConfigTransaction transaction = target.begin(base)) {
             edits.accept(transaction);

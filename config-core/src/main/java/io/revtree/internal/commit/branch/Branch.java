@@ -17,6 +17,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -172,6 +173,32 @@ public final class Branch {
     public BranchHead refresh() {
         sharedRead.run();
         return head();
+    }
+
+    /**
+     * Reads the head on which a write begins that is not made anew on each head, such as a transaction. On an outdated head, an edit that
+     * repeats the known value would look like no change, and be lost in the merge. Like a commit, this read is tried several times, and
+     * holds an interrupt back.
+     */
+    public BranchHead refreshForWrite() {
+        boolean interrupted = false;
+        try {
+            for (int tries = 1; ; tries++) {
+                interrupted |= Thread.interrupted();
+                try {
+                    return refresh();
+                } catch (StoreUnavailableException e) {
+                    if (tries == Drafter.UNAVAILABLE_MAX) {
+                        throw e;
+                    }
+                    Retries.pause(tries);
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private void readHead() {

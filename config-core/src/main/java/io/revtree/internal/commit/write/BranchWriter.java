@@ -73,7 +73,7 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
     public Commit restore(ConfigPath path, String revision) {
         repository.checkOpen();
         CommitObject from = repository.find(revision);
-        BranchHead head = branch.head();
+        BranchHead head = branch.refreshForWrite();
         return repository.reading(from, () -> {
             UnaryOperator<Tree> edit = RestoreEdit.of(
                     repository, path, from, head.commit(), head.tree().context());

@@ -65,20 +65,22 @@ public final class PreparedPatch implements PreparedCommit {
     }
 
     private CommitAttempt attempt(Function<Conflict, MergeChoice> decide) {
-        writer.repository()
-                .conversions()
-                .checkSource(source, writer.branch().head().commit());
-        return head -> new BranchUpdate.Change(patch.applyTo(
-                head.tree(),
-                new ForwardMerge(
-                        writer.repository(),
-                        head.commit().schema(),
-                        writer.repository()
-                                .merger(
-                                        head.commit().schema(),
-                                        writer.keys(),
-                                        writer.branch().head().commit(),
-                                        source)),
-                decide));
+        return head -> {
+            writer.repository()
+                    .conversions()
+                    .checkSource(source, writer.branch().head().commit());
+            return new BranchUpdate.Change(patch.applyTo(
+                    head.tree(),
+                    new ForwardMerge(
+                            writer.repository(),
+                            head.commit().schema(),
+                            writer.repository()
+                                    .merger(
+                                            head.commit().schema(),
+                                            writer.keys(),
+                                            writer.branch().head().commit(),
+                                            source)),
+                    decide));
+        };
     }
 }

@@ -76,11 +76,6 @@ public final class TransactionConditions {
         }
     }
 
-    /** Returns whether a tree has all required content. */
-    public boolean isContentIn(Tree tree) {
-        return expected.stream().allMatch(content -> content.isIn(tree));
-    }
-
     /**
      * Returns conflicts for the conditions that others have changed.
      *
