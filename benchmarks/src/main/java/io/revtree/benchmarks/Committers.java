@@ -1,7 +1,7 @@
 package io.revtree.benchmarks;
 
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
-import io.revtree.ConfigTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 
 /** Pool of threads that commit single updates to one tree, each thread to children of its own. */
 final class Committers implements AutoCloseable {
@@ -38,6 +39,7 @@ final class Committers implements AutoCloseable {
                 Committers many = new Committers(root, units, threads)) {
             one.commit(WARMUP_COMMITS);
             many.commit(WARMUP_COMMITS);
+            many.transact(WARMUP_COMMITS);
         }
     }
 
@@ -47,7 +49,13 @@ final class Committers implements AutoCloseable {
      * @param count the number of commits of all threads together
      */
     void commit(int count) {
-        inAllThreads(thread -> Executors.callable(() -> commit(thread, count / threads)));
+        inAllThreads(thread -> Executors.callable(() -> commit(thread, count / threads, root::update)));
+    }
+
+    /** Makes commits as {@link #commit(int)} does, each in a transaction. */
+    void transact(int count) {
+        BiConsumer<String, Message> update = (path, unit) -> root.transactVoid(tx -> tx.update(path, unit));
+        inAllThreads(thread -> Executors.callable(() -> commit(thread, count / threads, update)));
     }
 
     /** Runs a task in each thread and waits for all results. */
@@ -72,15 +80,12 @@ final class Committers implements AutoCloseable {
         Callable<R> of(int thread);
     }
 
-    private void commit(int thread, int count) {
+    private void commit(int thread, int count, BiConsumer<String, Message> update) {
         int perThread = units.count() / threads;
         SplittableRandom random = new SplittableRandom(versions.get() + thread);
         for (int i = 0; i < count; i++) {
             int chosen = thread * perThread + random.nextInt(perThread);
-            try (ConfigTransaction transaction = root.begin()) {
-                transaction.update(units.path(chosen), units.unit(chosen, versions.incrementAndGet()));
-                transaction.commit();
-            }
+            update.accept(units.path(chosen), units.unit(chosen, versions.incrementAndGet()));
         }
     }
 
