@@ -11,7 +11,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.store.KvStore;
-import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -229,7 +228,7 @@ class SchemaUpgradeTest {
     }
 
     @Test
-    void aProgramThatKnowsBothSchemasMergesTheirBranches() {
+    void aProgramThatKnowsTheAdditionsOfOneBranchMergesThoseOfAnother() {
         Schema colour = with("colour", FieldDescriptorProto.Type.TYPE_STRING);
         Schema size = with("size", FieldDescriptorProto.Type.TYPE_STRING);
         try (ConfigRoot older = ConfigRoot.builder(store, yesterday).create(message(yesterday.root(), "name", "n"))) {
@@ -240,18 +239,22 @@ class SchemaUpgradeTest {
                 one.update("/", message(colour.root(), "name", "n", "colour", "red"));
                 other.update("/", message(size.root(), "name", "n", "size", "large"));
                 Commit head = one.head().commit();
-                for (ConfigRoot program : List.of(older, one, other)) {
-                    assertThatThrownBy(() -> program.merge("topic", "main"))
-                            .isInstanceOf(SchemaMismatchException.class)
-                            .hasMessageContaining("a program whose schema has");
-                }
+                assertThatThrownBy(() -> older.merge("topic", "main"))
+                        .isInstanceOf(SchemaMismatchException.class)
+                        .hasMessageContaining("a program whose schema has");
                 assertThat(older.refresh().commit()).isEqualTo(head);
+
+                one.merge("topic", "main");
+
+                try (ConfigRoot shell = ConfigRoot.load(store)) {
+                    assertThat(shell.get("/").toString()).contains("colour: \"red\"", "size: \"large\"");
+                }
             }
         }
     }
 
     @Test
-    void aProgramWhoseSchemaIsNotStoredYetLearnsWhatItLacks() {
+    void aProgramWhoseSchemaIsNotStoredYetMergesOtherAdditions() {
         Schema colour = with("colour", FieldDescriptorProto.Type.TYPE_STRING);
         Schema size = with("size", FieldDescriptorProto.Type.TYPE_STRING);
         try (ConfigRoot older = ConfigRoot.builder(store, yesterday).create(message(yesterday.root(), "name", "n"))) {
@@ -262,9 +265,11 @@ class SchemaUpgradeTest {
             other.update("/", message(size.root(), "name", "n", "size", "large"));
         }
         try (ConfigRoot root = open(colour)) {
-            assertThatThrownBy(() -> root.merge("topic", "main"))
-                    .isInstanceOf(SchemaMismatchException.class)
-                    .hasMessageContaining("a program whose schema has");
+            root.merge("topic", "main");
+
+            assertThat(root.head().schema().root().getFields())
+                    .extracting(field -> field.getName())
+                    .contains("colour", "size");
         }
     }
 

@@ -143,11 +143,20 @@ class SecretVersionsTest {
     }
 
     @Test
+    void aProgramThatOmitsAFieldStillBringsTheMarksOfItsNewOnes() {
+        create(sealed(PLUGIN, "string note = 3"));
+
+        assertThat(commitBy(schema(PLUGIN, "string token = 4").secret("t.Root.token"))
+                        .secretFields())
+                .containsExactly("t.Login.password", "t.Root.token");
+    }
+
+    @Test
     void aProgramWhoseSecretsTheTreeCannotLearnIsRefused() {
         create(sealed(PLUGIN, "string note = 3"));
 
-        for (Schema.Builder program : List.of(
-                schema(PLUGIN, "string token = 4").secret("t.Root.token"), schema(PLUGIN, ".t.Login backup = 4"))) {
+        for (Schema.Builder program :
+                List.of(schema(PLUGIN, "string note = 4").secret("t.Root.note"), schema(PLUGIN, ".t.Login note = 4"))) {
             assertThatThrownBy(() -> commitBy(program))
                     .isInstanceOf(SchemaMismatchException.class)
                     .hasMessageContainingAll("which can hold secrets", "t.Root.note = 3", "revtree schema --schema");

@@ -133,6 +133,25 @@ class ChangingRulesTest {
     }
 
     @Test
+    void aProgramThatAddsAFieldAndOmitsAnotherBringsNewRulesAndKeepsTheOldOnes() {
+        create(version().without(FLOORS).schema().rules());
+
+        commit(version().without(SIZE).schema());
+
+        assertThat(stored().changesTo(generated().build())).isEmpty();
+        assertAllEnforced();
+    }
+
+    @Test
+    void suchAProgramBringsTheFirstRulesOnValuesWithTheirDeclarations() {
+        create(version().bare().without(FLOORS).without("Room.sockets").schema().rules());
+
+        commit(version().without(SIZE).schema());
+
+        assertThat(enforced()).containsExactly("even");
+    }
+
+    @Test
     void aGeneratedProgramWithoutTheSwitchKeepsTheRulesOn() {
         create(version().without(FLOORS).rule(SIZE, "uint32 {lt: 7}").schema().rules());
 

@@ -11,6 +11,7 @@ import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.Gate;
 import io.revtree.internal.check.gate.RemovedFieldCheck;
 import io.revtree.internal.check.gate.SecretCheck;
+import io.revtree.internal.check.gate.UnstoredFieldCheck;
 import io.revtree.internal.check.hooks.TimeLimit;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -20,6 +21,7 @@ import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
+import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.TreeContext;
@@ -112,7 +114,7 @@ final class Drafter {
             BranchUpdate update = allowed(base, wanted);
             NextState next = nextState(base, info, update);
             try {
-                checkMigrations(base, update, next);
+                checkSchema(base, update, next);
             } catch (ReconcilerException | DeadlineException notYet) {
                 // A review can take days, and needs the id of the change. Reconcilers are paused only for the landing.
                 Violation obstacle = new Violation("/", "", WORKFLOW_RULE, String.valueOf(notYet.getMessage()));
@@ -211,7 +213,7 @@ final class Drafter {
             String body = end.body().apply(gate.findings(candidate(base, info, update, next)));
             return commit(base, info.saying(info.message() + body), next, end.merged());
         }
-        checkMigrations(base, update, next);
+        checkSchema(base, update, next);
         if (!gate.isOpenTo(info, next.schema()) || !next.found().isEmpty()) {
             gate.pass(candidate(base, info, update, next));
         }
@@ -229,8 +231,14 @@ final class Drafter {
                 : commit(base, info, next, update.secondParent());
     }
 
-    /** Refuses values in removed fields, and a migration for which the workflows of the branch are not ready. */
-    private void checkMigrations(BranchHead base, BranchUpdate update, NextState next) {
+    /** Refuses values in fields that the next schema lacks, and a migration for which the workflows of the branch are not ready. */
+    private void checkSchema(BranchHead base, BranchUpdate update, NextState next) {
+        LackedFields unstored = update instanceof BranchUpdate.Change && next.moves()
+                ? repository.schemas().unstoredIn(next.schema())
+                : LackedFields.NONE;
+        if (!unstored.isEmpty()) {
+            UnstoredFieldCheck.refuseValues(unstored, start(base, update, next.tree(), next.schema()), next.tree());
+        }
         TreeSchema schema = repository.schemas().read(next.schema());
         if (schema.migrations().isEmpty() || !next.moves()) {
             return;

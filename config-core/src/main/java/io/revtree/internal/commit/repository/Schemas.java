@@ -10,8 +10,10 @@ import io.revtree.SchemaMismatchException;
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.proto.evolution.CombinedSchemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
+import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.evolution.SchemaMigration;
+import io.revtree.internal.proto.evolution.SchemaUnion;
 import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.NodeType;
@@ -25,18 +27,21 @@ import io.revtree.internal.tree.object.StoredObject;
 import io.revtree.store.BlobId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which schema a commit links. It is that of the head, unless the schema of the program has more. So a program
+ * Decides which schema a commit links. It is that of the head, unless the schema of the program has more. If each has
+ * fields that the other lacks, it is their {@linkplain SchemaUnion union}. So a program
  * with an older schema never replaces a newer one, and programs whose schemas differ only in names do not keep
  * replacing each other's. A program that was opened by the stored schema brings none to its commits.
  *
@@ -56,6 +61,8 @@ public final class Schemas {
     private final Set<BlobId> withSameNumbers = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final ConcurrentMap<BlobId, MigrationLog> logs = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BlobId, LackedFields> unstored = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BlobId, LackedFields> unknown = new ConcurrentHashMap<>();
 
     /** Negative until a program with its own schema has opened a branch. */
     private final AtomicInteger programEra;
@@ -133,6 +140,26 @@ public final class Schemas {
         return read(next(head));
     }
 
+    /** Returns the program's fields that the schema of its next commit lacks, other than those that migrations have removed. */
+    public LackedFields unstoredIn(BlobId linked) {
+        return lacked(unstored, linked, theirs -> new LackedFields(FieldRemoval.caughtUp(program, theirs), theirs));
+    }
+
+    /** Returns the fields of a schema that the program cannot read. */
+    public LackedFields unknownIn(BlobId linked) {
+        return lacked(unknown, linked, theirs -> new LackedFields(theirs, program));
+    }
+
+    private LackedFields lacked(
+            Map<BlobId, LackedFields> known, BlobId linked, Function<TreeSchema, LackedFields> comparison) {
+        LackedFields lacked = !isOwn || isProgram(linked) ? LackedFields.NONE : known.get(linked);
+        if (lacked == null) {
+            lacked = comparison.apply(read(linked));
+            known.put(linked, lacked);
+        }
+        return lacked;
+    }
+
     /** Returns the schema with which the tree was opened. */
     public TreeSchema program() {
         return program;
@@ -175,7 +202,8 @@ public final class Schemas {
         SecretComparison.checkExtensions(own, theirs);
         if (!SchemaEvolution.replaces(own, theirs)) {
             TreeSchema known = withAnyTypesOf(theirs, own);
-            TreeSchema kept = withSecretHoldersOf(known, own, theirs.hasSecrets());
+            TreeSchema sealable = withSecretHoldersOf(known, own, theirs.hasSecrets());
+            TreeSchema kept = isOwn ? SchemaUnion.of(sealable, own) : sealable;
             List<String> unsealable = SecretComparison.unsealable(own, kept);
             if (unsealable.isEmpty()) {
                 return idOf(withOptionsOf(kept, theirs), theirs, head);

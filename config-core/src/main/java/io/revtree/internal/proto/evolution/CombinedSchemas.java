@@ -193,7 +193,7 @@ public final class CombinedSchemas {
     }
 
     /** Returns a schema with those declarations of another one that its rules need and its files lack. */
-    private static TreeSchema withRuleDeclarationsOf(TreeSchema schema, TreeSchema other) {
+    static TreeSchema withRuleDeclarationsOf(TreeSchema schema, TreeSchema other) {
         return schema.hasRules()
                 ? withFurther(schema, other.types.rules().lackedBy(schema.types.rules(), schema.options.valueRules()))
                 : schema;
