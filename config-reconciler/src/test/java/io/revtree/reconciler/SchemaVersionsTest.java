@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
+import io.revtree.campus.Port;
+import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs whose schema is older or newer than the stored one. */
 class SchemaVersionsTest extends Campuses {
@@ -98,5 +106,71 @@ class SchemaVersionsTest extends Campuses {
         rename(PROFILES, "templates");
 
         assertThat(status(closing(ConfigRoot.load(store))).due()).isEqualTo(1);
+    }
+
+    /** Opens the tree as a program whose schema lacks a field. */
+    private ConfigRoot lacking(Descriptor type, String field) throws DescriptorValidationException {
+        FileDescriptorProto.Builder proto = type.getFile().toProto().toBuilder();
+        proto.getMessageTypeBuilder(type.getIndex())
+                .removeField(type.findFieldByName(field).getIndex());
+        FileDescriptor file = FileDescriptor.buildFrom(
+                proto.build(), type.getFile().getDependencies().toArray(FileDescriptor[]::new));
+        return closing(ConfigRoot.load(store, DynamicMessage.getDefaultInstance(file.findMessageTypeByName("Campus"))));
+    }
+
+    /** Runs a reconciler until it has nothing to do, and returns the calls. Only s0 reads a profile. */
+    private List<String> reconcile(ConfigRoot program) {
+        List<String> called = new CopyOnWriteArrayList<>();
+        // The call for this target shows that the instance has taken the lease.
+        program.edit(path("s2"), Message.class, old -> {
+            FieldDescriptor vlan = old.getDescriptorForType().findFieldByName("vlan");
+            return old.toBuilder().setField(vlan, (int) old.getField(vlan) + 1).build();
+        });
+        Reconciler push = closing(Reconciler.builder(program, "push", SWITCHES, Message.class)
+                .start(target -> {
+                    called.add(name(target) + (target.isCertain() ? "" : "?"));
+                    if (name(target).equals("s0")) {
+                        target.view().get("/profiles/office");
+                    }
+                }));
+        arrived(program);
+        push.close();
+        return called.stream().filter(name -> !name.startsWith("s2")).sorted().toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"profile", "ports", "mtu"})
+    void aCallThatCouldNotSeeAValueIsRepeatedByAnInstanceThatCan(String field) throws Exception {
+        ConfigRoot newer = create(3);
+        ConfigRoot older = lacking(field.equals("mtu") ? Profile.getDescriptor() : Switch.getDescriptor(), field);
+        reconcile(newer);
+        switch (field) {
+            case "profile" -> newer.setField(path("s0"), field, "lab");
+            case "ports" ->
+                newer.add(path("s0") + "/ports", Port.newBuilder().setNumber(1).build());
+            default -> newer.setField("/profiles/office", field, 9000);
+        }
+        setVlan(newer, "s1", 2);
+
+        assertThat(reconcile(older)).containsExactly("s0", "s1");
+        assertThat(reconcile(older)).isEmpty();
+        assertThat(reconcile(newer)).containsExactly("s0?");
+        assertThat(reconcile(older)).isEmpty();
+        assertThat(reconcile(newer)).isEmpty();
+    }
+
+    @Test
+    void aValueThatWasClearedUnderAnOlderInstanceIsClearedByTheNewerOne() throws Exception {
+        ConfigRoot newer = create(3);
+        ConfigRoot older = lacking(Switch.getDescriptor(), "profile");
+        newer.setField(path("s0"), "profile", "lab");
+        reconcile(newer);
+
+        newer.setField(path("s0"), "profile", null);
+        reconcile(older);
+        setVlan(newer, "s0", 2);
+        reconcile(older);
+
+        assertThat(reconcile(newer)).containsExactly("s0?");
     }
 }

@@ -9,6 +9,7 @@ import io.revtree.Reference;
 import io.revtree.internal.check.rules.RuledState;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
@@ -169,6 +170,11 @@ public final class CommitState {
     /** Returns the schema of this program's next commit. The types of an older program still have the fields that it lacks. */
     TreeSchema nextSchema() {
         return repository.schemas().effective(commit.schema());
+    }
+
+    /** Returns the fields of this commit's schema that a driver in this program cannot read. */
+    public LackedFields unknownToProgram() {
+        return repository.schemas().unknownIn(commit.schema());
     }
 
     public int era() {

@@ -71,6 +71,16 @@ public record Read(String text) {
         return of(ConfigPath.parse(target), REFERENCES);
     }
 
+    /** Returns whether the result has the fields of nodes, and not only their paths or number. */
+    public boolean hasValues() {
+        return kind().startsWith(CONTENT) || kind().startsWith(FIND);
+    }
+
+    /** Returns whether this reads nodes without their children. */
+    public boolean isShallow() {
+        return kind().equals(CONTENT + 0);
+    }
+
     public boolean isOfReferences() {
         return kind().equals(REFERENCES);
     }

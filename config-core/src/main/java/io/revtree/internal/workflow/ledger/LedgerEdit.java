@@ -74,6 +74,11 @@ public final class LedgerEdit {
         header.setCall(Math.max(header.getCall(), Math.max(lastCall, now)));
     }
 
+    /** Makes the targets due whose drivers could not see a field that this program knows. Only the holder of the lease does this. */
+    public void repeatOutdatedCalls() {
+        UnseenFields.repeatCalls(this);
+    }
+
     /** Pauses the reconciler if too many targets have failed, or are about to be removed. */
     public void applyBrakes(CallLimits limits) {
         if (isPaused()) {
@@ -501,6 +506,7 @@ public final class LedgerEdit {
 
     private Result.Builder digests(Assignment call) {
         Result.Builder result = call.digests();
+        UnseenFields.note(call, result, records);
         if (hasOtherSchema(call)) {
             comparison
                     .resealer()

@@ -352,6 +352,7 @@ public final class Engine {
             }
             if (holds) {
                 checker.recordVerdict(edit);
+                edit.repeatOutdatedCalls();
                 edit.advanceRollouts();
             } else if (!dispatcher.needsLease()) {
                 edit.haltRollouts();

@@ -1,0 +1,88 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import io.revtree.ConfigPath;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
+import io.revtree.internal.proto.evolution.LackedFields;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.ResolvedPath;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The record of the fields that a driver could not see, because its program has an older schema than the tree. Such a call counts, or a
+ * step back to the older release would stop all delivery. It is repeated when an instance that knows one of these fields holds the lease.
+ */
+final class UnseenFields {
+
+    private UnseenFields() {}
+
+    /** Adds the unseen fields of a call to its result, which is about to replace the target's last one. */
+    static void note(Assignment call, Result.Builder result, Records records) {
+        LackedFields unknown = call.state().unknownToProgram();
+        if (unknown.isEmpty() || call.isRemoved()) {
+            return;
+        }
+        NodeType root = call.state().schema().root();
+        String type =
+                ResolvedPath.of(root, ConfigPath.parse(call.path())).type().fullName();
+        Result last = Objects.requireNonNullElse(records.result(call.path()), Result.getDefaultInstance());
+        Pending row = Objects.requireNonNullElse(records.pending(call.path()), Pending.getDefaultInstance());
+
+        // Earlier states count too: the driver cannot clear a value that a newer one has brought to the device.
+        Set<String> unseen = new TreeSet<>(last.getUnseenList());
+        unseen.retainAll(unknown.all());
+        for (ByteString state : List.of(call.content(), last.getApplied().getState(), row.getTried())) {
+            unseen.addAll(unknown.in(type, state));
+        }
+        result.getReadsList().forEach(read -> unseen.addAll(of(new Read(read.getRead()), root, unknown)));
+        result.addAllUnseen(unseen);
+
+        unseen.addAll(records.header().getUnseenList());
+        records.header().clearUnseen().addAllUnseen(unseen);
+    }
+
+    /** The records have no earlier state of a node that was read, so its type has to tell. */
+    private static Set<String> of(Read read, NodeType root, LackedFields unknown) {
+        if (!read.hasValues()) {
+            return Set.of();
+        }
+        try {
+            NodeType type = ResolvedPath.of(root, read.path()).type();
+            return unknown.reachableFrom(type.descriptor().getFields().stream()
+                    .filter(field -> !read.isShallow() || type.child(field.getNumber()) == null)
+                    .toList());
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return Set.of(); // the stored schema lacks the path
+        }
+    }
+
+    /** Makes the targets due whose last call missed a field that this program knows. */
+    static void repeatCalls(LedgerEdit edit) {
+        Records records = edit.records();
+        Header.Builder header = records.header();
+        Set<String> unknown = edit.head().unknownToProgram().all();
+        if (unknown.containsAll(header.getUnseenList())) {
+            return;
+        }
+        records.results()
+                .filter(last -> !unknown.containsAll(last.getUnseenList()))
+                .forEach(last -> {
+                    String path = Records.path(last);
+                    Pending.Builder pending = edit.uncertain(path);
+                    records.putPending(path, pending.setSince(Math.min(pending.getSince(), last.getSince())));
+                    edit.makeDue(path);
+                });
+        List<String> left =
+                header.getUnseenList().stream().filter(unknown::contains).toList();
+        header.clearUnseen().addAllUnseen(left);
+    }
+}
