@@ -6,6 +6,8 @@ import io.revtree.it.stand.TcpGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A running {@link PushProgram}, which reaches its server through a gate of its own. One thread at a time. */
@@ -18,19 +20,23 @@ final class PushProcess implements AutoCloseable {
     PushProcess(String name, String url, int serverPort, Path folder) throws IOException {
         gate = new TcpGate(serverPort);
         log = folder.resolve(name + ".log");
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-XX:-UsePerfData",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        PushProgram.class.getName(),
-                        url.replace(":" + serverPort, ":" + gate.port()),
-                        folder.toString(),
-                        name)
+        process = java(PushProgram.class, url.replace(":" + serverPort, ":" + gate.port()), folder.toString(), name)
                 .redirectError(log.toFile())
                 .start();
+    }
+
+    /** Returns the command for a program of the tests. */
+    static ProcessBuilder java(Class<?> program, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:-UsePerfData",
+                "-cp",
+                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                program.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
     }
 
     void awaitStart() throws IOException {
