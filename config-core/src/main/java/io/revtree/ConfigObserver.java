@@ -120,6 +120,8 @@ public interface ConfigObserver {
      * deleted. Reading is retried until it succeeds, and listeners miss nothing. There is one call for each such
      * period.
      *
+     * <p>A {@link SchemaMismatchException} has a call of its own, and lasts: the program's schema no longer fits the branch.
+     *
      * @param branch the name of the branch
      * @param fault why it cannot be read
      */

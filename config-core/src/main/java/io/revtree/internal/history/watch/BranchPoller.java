@@ -1,6 +1,7 @@
 package io.revtree.internal.history.watch;
 
 import io.revtree.Registration;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.BranchListener;
@@ -68,7 +69,7 @@ final class BranchPoller implements BranchListener {
     private long lastMoveNanos;
     private int failures;
     private @Nullable BlobId failedAt;
-    private boolean inTrouble;
+    private @Nullable Throwable previousFault;
 
     BranchPoller(BranchFeed feed, Branch branch, WatchReports reports, Duration poll) {
         this.feed = feed;
@@ -220,16 +221,18 @@ final class BranchPoller implements BranchListener {
         report();
     }
 
-    /** Reports the beginning and the end of a time of trouble, each once. */
+    /** Reports the beginning and the end of a time of trouble, each once. An outage does not hide a schema that no longer fits. */
     private void report() {
         Throwable fault = newestFault;
         newestFault = null;
-        if (fault != null && !inTrouble) {
+        boolean becameOutdated =
+                fault instanceof SchemaMismatchException && !(previousFault instanceof SchemaMismatchException);
+        if (fault != null && (previousFault == null || becameOutdated)) {
             reports.delayed(branch.name(), fault);
-        } else if (fault == null && inTrouble) {
+        } else if (fault == null && previousFault != null) {
             reports.resumed(branch.name());
         }
-        inTrouble = fault != null;
+        previousFault = fault;
     }
 
     private void sleep() {

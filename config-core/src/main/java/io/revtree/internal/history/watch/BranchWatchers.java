@@ -1,6 +1,7 @@
 package io.revtree.internal.history.watch;
 
 import io.revtree.CommitId;
+import io.revtree.NodeNotFoundException;
 import io.revtree.Registration;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
@@ -20,12 +21,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Listeners on the branches of one opened root. Without a listener there is no thread, and the store is not read.
  * Thread-safe.
  */
 public final class BranchWatchers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BranchWatchers.class);
 
     private static final int THREADS_MAX = 16;
     private static final long IDLE_SECONDS = 5;
@@ -130,6 +135,7 @@ public final class BranchWatchers {
         WatchedBranch shared = branches.get(branch);
         long generation = shared == null ? 0 : shared.feed.generation();
         BranchHead head = branch.head();
+        warnIfUnmatchable(pattern, head);
         if (shared == null) {
             shared = new WatchedBranch(new BranchFeed(this, repository, branch, head, reports));
             branches.put(branch, shared);
@@ -141,6 +147,16 @@ public final class BranchWatchers {
                 shared.feed, pattern, FeedPosition.of(head.commit()), generation, after, state, listener);
         shared.feed.add(registration);
         return registration;
+    }
+
+    /** Such a pattern is probably mistyped. It is accepted, since a later schema may have nodes that match. */
+    private static void warnIfUnmatchable(PathPattern pattern, BranchHead head) {
+        try {
+            head.tree().check(pattern);
+        } catch (NodeNotFoundException e) {
+            LOG.warn(
+                    "a listener gets no changes, because nothing in the schema matches its pattern {}", e.getMessage());
+        }
     }
 
     /** Counts out a closed listener, once. The feed ends with its last listener. */

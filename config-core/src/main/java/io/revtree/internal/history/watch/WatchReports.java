@@ -2,6 +2,7 @@ package io.revtree.internal.history.watch;
 
 import io.revtree.Commit;
 import io.revtree.ConfigObserver;
+import io.revtree.SchemaMismatchException;
 import io.revtree.internal.tree.pattern.PathPattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,15 @@ final class WatchReports {
     }
 
     void delayed(String branch, Throwable fault) {
-        LOG.warn("cannot read new commits of branch '{}'; will try again, no event is lost", branch, fault);
+        if (fault instanceof SchemaMismatchException) {
+            LOG.error(
+                    "this program cannot follow branch '{}', so its reads show old values and its listeners get no events;"
+                            + " replace it by a release whose schema fits the tree: {}",
+                    branch,
+                    fault.getMessage());
+        } else {
+            LOG.warn("cannot read new commits of branch '{}'; will try again, no event is lost", branch, fault);
+        }
         observer.watchDelayed(branch, fault);
     }
 
