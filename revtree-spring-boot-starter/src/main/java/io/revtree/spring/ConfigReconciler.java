@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * until its device has the newest state. Of several instances of the application, one makes the calls.
  *
  * <pre>{@code
- * public @ConfigReconciler("/devices/*") void push(Target<Device> target) throws IOException { … }
+ * public @ConfigReconciler(value = "/devices/*", name = "push") void push(Target<Device> target) { … }
  * }</pre>
  *
  * <p>The method takes a {@link io.revtree.reconciler.Target} of the generated class of the nodes, and returns nothing. A return means
@@ -34,7 +34,7 @@ public @interface ConfigReconciler {
      * Returns the name under which the store keeps what was applied. A reconciler with a new name calls every target again, and knows
      * of no removed one, so set the name before you rename the method. It may have placeholders.
      *
-     * @return the name, or nothing for the name of the method
+     * @return the name, or nothing for the name of the method, with a warning
      */
     String name() default "";
 }

@@ -51,6 +51,12 @@ record DeclaredReconciler(
             String given =
                     environment.resolveRequiredPlaceholders(driver.annotation().name());
             String name = given.isEmpty() ? driver.name() : given;
+            if (given.isEmpty()) {
+                LOG.warn(
+                        "{} has no name, so renaming the method would apply every target again; add name = \"{}\" to its annotation",
+                        driver,
+                        name);
+            }
             String pattern =
                     environment.resolveRequiredPlaceholders(driver.annotation().value());
             ReconcilerProperties own = settings.getOrDefault(relaxed(name), ReconcilerProperties.DEFAULTS);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,8 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Scope;
@@ -94,6 +97,21 @@ class ConfigReconcilerTest {
 
     private static void refuses(ApplicationContextRunner wrong, String reason) {
         wrong.run(context -> assertThat(context).getFailure().hasStackTraceContaining(reason));
+    }
+
+    static class UnnamedPusher {
+
+        @ConfigReconciler("/devices/*")
+        void send(Target<Device> target) {}
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aReconcilerWithoutANameRunsWithAWarning(CapturedOutput log) {
+        pushing.withBean(UnnamedPusher.class)
+                .run(context -> assertThat(states(context)).containsKeys("push", "send"));
+
+        assertThat(log.getAll()).contains("name = \"send\"").doesNotContain("name = \"push\"");
     }
 
     @Test

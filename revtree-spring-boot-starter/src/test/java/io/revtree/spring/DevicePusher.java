@@ -33,7 +33,7 @@ class DevicePusher {
 
     final Devices devices = new Devices();
 
-    @ConfigReconciler("/devices/*")
+    @ConfigReconciler(value = "/devices/*", name = "push")
     void push(Target<Device> target) throws IOException {
         if (target.movedTo() != null) {
             return; // only renamed: a call for the new path follows
