@@ -92,6 +92,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- Health checks of Boot 4 are in an artifact of their own. It is only compiled against. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
@@ -193,6 +198,8 @@
         <configuration>
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.springframework.boot:spring-boot-health</classpathDependencyExclude>
+            <!-- With it, Boot demands a database. The projects in integration-tests/consumers have one. -->
+            <classpathDependencyExclude>org.springframework:spring-jdbc</classpathDependencyExclude>
           </classpathDependencyExcludes>
         </configuration>
       </plugin>

@@ -22,6 +22,8 @@
     <module>boot-3-redis</module>
     <module>boot-3-cassandra</module>
     <module>boot-3-postgres</module>
+    <module>boot-3-server</module>
+    <module>boot-4-postgres</module>
     <module>boot-4-redis</module>
     <module>boot-4-cassandra</module>
     <module>modules</module>

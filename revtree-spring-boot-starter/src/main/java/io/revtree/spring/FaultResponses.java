@@ -4,6 +4,7 @@ import io.revtree.ConfigException;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.RuleViolationException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.UnknownCommitException;
 import io.revtree.store.StoreException;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
@@ -38,6 +40,13 @@ class FaultResponses {
     private static final List<Class<? extends Exception>> CARRIERS =
             List.of(HttpMessageNotReadableException.class, CompletionException.class, ExecutionException.class);
 
+    /** Empty in a test of controllers that has no tree. */
+    private final ObjectProvider<SchemaReadiness> readiness;
+
+    FaultResponses(ObjectProvider<SchemaReadiness> readiness) {
+        this.readiness = readiness;
+    }
+
     @ExceptionHandler(ConfigException.class)
     ResponseEntity<ProblemDetail> answer(ConfigException fault, Exception thrown, WebRequest request) throws Exception {
         return reply(fault, thrown, request);
@@ -52,12 +61,12 @@ class FaultResponses {
      * Answers with the first exception of Revtree among a thrown one and its causes. An exception of the application is thrown
      * again, and Spring goes on as if this class did not exist.
      */
-    private static ResponseEntity<ProblemDetail> reply(RuntimeException fault, Exception thrown, WebRequest request)
+    private ResponseEntity<ProblemDetail> reply(RuntimeException fault, Exception thrown, WebRequest request)
             throws Exception {
         if (thrown != fault && CARRIERS.stream().noneMatch(carrier -> carrier.isInstance(thrown))) {
             throw thrown;
         }
-        FaultKind kind = FaultKind.of(fault);
+        FaultKind kind = kind(fault);
         int status = status(kind, request.getHeader(HttpHeaders.IF_MATCH) != null);
         ProblemDetail problem = ProblemDetail.forStatus(status);
         problem.setProperty("kind", kind.name());
@@ -88,6 +97,13 @@ class FaultResponses {
             answer.header(HttpHeaders.RETRY_AFTER, "1");
         }
         return answer.body(problem);
+    }
+
+    /** A request to an outdated instance is not invalid: it can succeed at another instance. */
+    private FaultKind kind(RuntimeException fault) {
+        boolean isOutdated = fault instanceof SchemaMismatchException
+                && readiness.stream().anyMatch(SchemaReadiness::refuseTrafficIfOutdated);
+        return isOutdated ? FaultKind.TRY_AGAIN : FaultKind.of(fault);
     }
 
     private static int status(FaultKind kind, boolean conditional) {

@@ -8,12 +8,10 @@ import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.SecretException;
 import io.revtree.spi.SecretCipher;
+import io.revtree.spring.StoreOpener.InitializedDatabase;
 import io.revtree.status.Confirmations;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
-import io.revtree.store.KvStores;
-import io.revtree.store.StoreUrl;
-import io.revtree.store.postgres.PostgresStoreProvider;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +23,11 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 
 /** Opens the tree that {@code revtree.url} and {@code revtree.root-type} name, and creates it if there is none. */
 @AutoConfiguration
@@ -52,24 +51,22 @@ public final class RevtreeAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    KvStore revtreeStore(RevtreeConnectionDetails details, ObjectProvider<DataSource> dataSources) {
-        String text = details.url();
-        StoreUrl url = StoreUrl.parse(text);
-        boolean usesDataSource = url.scheme().matches("postgres(ql)?")
-                && !url.hasAuthority()
-                && ClassUtils.isPresent(
-                        "io.revtree.store.postgres.PostgresStoreProvider",
-                        getClass().getClassLoader());
-        if (!usesDataSource) {
-            return KvStores.open(text);
-        }
-        DataSource dataSource = dataSources.getIfUnique();
-        if (dataSource == null) {
-            throw new InvalidStoreUrlException(
-                    url + " names no server, and the application has no single or primary DataSource;"
-                            + " define one, or write postgresql://USER@HOST/DATABASE?tree=NAME");
-        }
-        return PostgresStoreProvider.open(url, dataSource);
+    KvStore revtreeStore(RevtreeConnectionDetails details, StoreOpener opener) {
+        return opener.open(details.url());
+    }
+
+    @Bean
+    StoreOpener revtreeStoreOpener(
+            ObjectProvider<DataSource> dataSources, ObjectProvider<InitializedDatabase> database) {
+        return new StoreOpener(dataSources, database);
+    }
+
+    /** Carries the annotation in place of the store, so that stores on other engines do not depend on the database. */
+    @Bean
+    @Lazy
+    @DependsOnDatabaseInitialization
+    InitializedDatabase revtreeInitializedDatabase() {
+        return new InitializedDatabase();
     }
 
     @Bean
@@ -145,6 +142,11 @@ public final class RevtreeAutoConfiguration {
     InitializingBean revtreeKeyringCheck(ConfigRoot root, ObjectProvider<Keyring> keyring) {
         return () ->
                 keyring.ifAvailable(keys -> keys.checkOpens(root.head().schema().sealingKey()));
+    }
+
+    @Bean
+    SchemaReadiness revtreeReadiness(ApplicationContext context) {
+        return new SchemaReadiness(context);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package io.revtree.spring;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -13,8 +14,8 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public final class RevtreeWebAutoConfiguration {
 
     @Bean
-    FaultResponses revtreeFaultResponses() {
-        return new FaultResponses();
+    FaultResponses revtreeFaultResponses(ObjectProvider<SchemaReadiness> readiness) {
+        return new FaultResponses(readiness);
     }
 
     @Bean

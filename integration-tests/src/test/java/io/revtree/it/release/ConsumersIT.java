@@ -33,7 +33,8 @@ class ConsumersIT {
     private static final int LAST_LINES = 20;
 
     /** The projects of a short run. */
-    private static final String ONE_OF_EACH_KIND = "all,boot-3-postgres,boot-4-redis,modules,protobuf-3";
+    private static final String ONE_OF_EACH_KIND =
+            "all,boot-3-postgres,boot-3-server,boot-4-postgres,boot-4-redis,modules,protobuf-3";
 
     /** Jars, POMs and SBOMs, with their signatures and checksums, and Maven's lists of versions. */
     private static final String PUBLISHED =
