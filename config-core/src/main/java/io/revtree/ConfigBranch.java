@@ -21,6 +21,7 @@ import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.watch.BranchWatchers;
 import io.revtree.internal.history.watch.FeedEvent;
 import io.revtree.internal.history.watch.PatternHistory;
+import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.node.ReadHooks;
@@ -362,7 +363,7 @@ public class ConfigBranch extends TreeEditor {
      * {@code validate.proto}.
      *
      * @param message the message of the commit, at most 64 KiB of UTF-8
-     * @return the new commit, or the head if the schema is stored already
+     * @return the new commit, or the head if the branch has the name already, or nothing changes
      * @throws SchemaMismatchException if the new schema contradicts the stored one, lacks something that it has, or needs
      *     a newer format version than the tree has
      */
@@ -392,6 +393,9 @@ public class ConfigBranch extends TreeEditor {
      * older schema goes on until it sets one of them. Any other migration needs a root without a schema of its own, and stops the programs
      * that have one. Programs of release 0.3 always stop.
      *
+     * <p>A migration that can be repeated, as at each start, needs a {@linkplain Migration#named name}. Otherwise each run applies its
+     * mappings again. The {@linkplain PreparedMigration#warnings warnings} are logged.
+     *
      * @param migration the new schema, and the instructions for its fields
      * @return the new commit, or the head if the schema is stored already
      * @throws SchemaMismatchException if a removed field has values and is not dropped, if the new schema changes a key or a
@@ -401,7 +405,7 @@ public class ConfigBranch extends TreeEditor {
      * @throws RuleViolationException if values do not fit their new types, or the result breaks a rule
      */
     public Commit migrate(Migration migration) {
-        return prepareMigration(migration, nodes -> {}).submit().commit();
+        return migrationCommit(migration.planner(), nodes -> {}).submitAndLog();
     }
 
     /**
@@ -412,9 +416,12 @@ public class ConfigBranch extends TreeEditor {
      * @return the migration, which has not read anything yet
      */
     public PreparedMigration prepareMigration(Migration migration, LongConsumer progress) {
+        return new PreparedMigration(migrationCommit(migration.planner(), progress));
+    }
+
+    final MigrationCommit migrationCommit(MigrationPlanner planner, LongConsumer progress) {
         checkOpen();
-        return new PreparedMigration(new MigrationCommit(
-                writer, migration.schema().tree(), migration.request(), progress, () -> parts.schemaChanged(name())));
+        return new MigrationCommit(writer, planner, progress, () -> parts.schemaChanged(name()));
     }
 
     /**

@@ -959,6 +959,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         private final KvStore store;
         private final @Nullable Schema schema;
         private final TreeSettings.Builder settings = new TreeSettings.Builder();
+        private final StartupMigrations migrations = new StartupMigrations();
         private SpanSizes spanSizes = SpanSizes.STANDARD;
         private boolean keepsDeadlines;
 
@@ -1209,6 +1210,23 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
+         * Adds a migration behind those that were added before. Opening the tree first runs the migrations that the branch lacks, and throws as
+         * {@link ConfigBranch#migrate} does if one is refused. A new tree records them as done. Each runs once, also if several processes start
+         * together.
+         *
+         * <p>All migrations can have the program's present schema: neighbours with the same schema run as one commit. That commit passes the
+         * rules of the tree, but not the checks and observers of this builder.
+         *
+         * @param migration a {@linkplain Migration#named named} migration
+         * @return this builder
+         * @throws IllegalArgumentException if it has no name, or that of an earlier one
+         */
+        public Builder migration(Migration migration) {
+            migrations.add(migration);
+            return this;
+        }
+
+        /**
          * Creates the tree of an empty store, as {@link ConfigRoot#create} does.
          *
          * @param initial the first content of the tree; reads return messages of its class
@@ -1216,7 +1234,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws TreeExistsException if the store holds a tree already
          */
         public ConfigRoot create(Message initial) {
-            return root(opening().create(compiled(initial), initial));
+            TreeSchema program = compiled(initial);
+            return root(program, opening().create(program.withMigrationNames(migrations.names()), initial));
         }
 
         /**
@@ -1227,7 +1246,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws SchemaMismatchException if the tree has another type, or its schema contradicts the program's
          */
         public ConfigRoot open(Message initial) {
-            return root(opening().open(compiled(initial), initial));
+            TreeSchema program = compiled(initial);
+            return root(program, opening().open(program.withMigrationNames(migrations.names()), initial));
         }
 
         /**
@@ -1239,7 +1259,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws SchemaMismatchException if the tree has another type, or its schema contradicts the program's
          */
         public ConfigRoot load(Message prototype) {
-            return root(opening().load(compiled(prototype)));
+            return migrateAndLoad(compiled(prototype));
         }
 
         /**
@@ -1250,13 +1270,29 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @throws SchemaMismatchException if the stored schema contradicts the builder's
          */
         public ConfigRoot load() {
-            return root(opening().load(schema == null ? null : schema.tree()));
+            return migrateAndLoad(schema == null ? null : schema.tree());
         }
 
         /** Sets the sizes of spans in the index of history, for tests that want many spans from few commits. */
         Builder spanSizes(SpanSizes sizes) {
             spanSizes = sizes;
             return this;
+        }
+
+        private ConfigRoot migrateAndLoad(@Nullable TreeSchema program) {
+            if (!migrations.names().isEmpty()) {
+                // Only a root without a schema of its own can convert values.
+                Repository stored = new TreeOpener(store, settings.build().ofMigration()).load(null);
+                try (ConfigRoot migrating = new ConfigRoot(RootParts.of(stored, spanSizes))) {
+                    migrations.runOn(migrating);
+                }
+            }
+            return root(opening().load(program));
+        }
+
+        /** Returns the root of a tree that was just created or found. With migrations, the tree is loaded again after them. */
+        private ConfigRoot root(TreeSchema program, Repository opened) {
+            return migrations.names().isEmpty() ? root(opened) : migrateAndLoad(program);
         }
 
         private ConfigRoot root(Repository repository) {

@@ -1,9 +1,16 @@
 package io.revtree;
 
+import io.revtree.internal.commit.refs.RefName;
+import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.evolution.MigrationRequest;
+import io.revtree.internal.proto.evolution.NamedMigrations;
+import io.revtree.internal.proto.evolution.UnnamedMigration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of the schema together with its values. Fields are paired by name, and the rest by number. A value is converted if nothing is
@@ -16,10 +23,14 @@ import java.util.stream.Stream;
  */
 public final class Migration {
 
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+
     private final Schema schema;
+    private final @Nullable String name;
     private final MigrationRequest request;
 
-    private Migration(Schema schema, MigrationRequest request) {
+    private Migration(Schema schema, @Nullable String name, MigrationRequest request) {
+        this.name = name;
         this.schema = schema;
         this.request = request;
     }
@@ -31,7 +42,27 @@ public final class Migration {
      * @return the migration
      */
     public static Migration to(Schema schema) {
-        return new Migration(Objects.requireNonNull(schema, "schema"), MigrationRequest.NONE);
+        return new Migration(Objects.requireNonNull(schema, "schema"), null, MigrationRequest.NONE);
+    }
+
+    /**
+     * Gives the migration a name, so that it runs once. The branch records the name, and ignores every later migration with that name.
+     *
+     * <p>A named migration removes only the fields that it {@linkplain #drop drops}, and the enum values that it {@linkplain #map maps}. It is
+     * refused if its schema lacks any other, which may belong to another release. It skips the steps for fields that the branch never had.
+     * Programs of release 0.4 and earlier cannot use a branch with a name.
+     *
+     * @param name 1 to 100 ASCII letters, digits, dots, underscores and hyphens
+     * @return a migration with the same steps and this name
+     * @throws InvalidNameException if a migration cannot have this name
+     * @see ConfigRoot.Builder#migration
+     */
+    public Migration named(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new InvalidNameException("'" + RefName.shown(name)
+                    + "' cannot name a migration; use 1 to 100 ASCII letters, digits, dots, underscores and hyphens");
+        }
+        return new Migration(schema, name, request);
     }
 
     /**
@@ -43,6 +74,7 @@ public final class Migration {
     public Migration drop(String field) {
         return new Migration(
                 schema,
+                name,
                 new MigrationRequest(
                         with(request.drops(), Objects.requireNonNull(field, "field")),
                         request.moves(),
@@ -60,7 +92,7 @@ public final class Migration {
         var move = new MigrationRequest.Move(
                 Objects.requireNonNull(field, "field"), Objects.requireNonNull(place, "place"));
         return new Migration(
-                schema, new MigrationRequest(request.drops(), with(request.moves(), move), request.mappings()));
+                schema, name, new MigrationRequest(request.drops(), with(request.moves(), move), request.mappings()));
     }
 
     /**
@@ -77,11 +109,25 @@ public final class Migration {
                 Objects.requireNonNull(from, "from"),
                 Objects.requireNonNull(to, "to"));
         return new Migration(
-                schema, new MigrationRequest(request.drops(), request.moves(), with(request.mappings(), mapping)));
+                schema,
+                name,
+                new MigrationRequest(request.drops(), request.moves(), with(request.mappings(), mapping)));
     }
 
     private static <T> List<T> with(List<T> list, T last) {
         return Stream.concat(list.stream(), Stream.of(last)).toList();
+    }
+
+    @Nullable
+    String name() {
+        return name;
+    }
+
+    /** Returns the planner for this migration alone. */
+    MigrationPlanner planner() {
+        return name == null
+                ? new UnnamedMigration(schema.tree(), request)
+                : new NamedMigrations(schema.tree(), Map.of(name, request));
     }
 
     Schema schema() {

@@ -1,6 +1,7 @@
 package io.revtree;
 
 import io.revtree.internal.commit.write.MigrationCommit;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -40,13 +41,23 @@ public final class PreparedMigration implements PreparedCommit {
     }
 
     /**
-     * Returns the schema that the branch would get. It reads no nodes.
+     * Returns the schema that the branch would get. It reads nodes only if the migration repeats a mapping.
      *
      * @return the new schema, with the options that it keeps from the stored one
      * @throws SchemaMismatchException if the new schema does more than a migration can
      */
     public Schema schema() {
         return Schema.ofStored(commit.schema());
+    }
+
+    /**
+     * Returns the facts that the author should know before the commit: skipped or repeated steps, and the loss of the way back.
+     *
+     * @return sentences for people
+     * @throws SchemaMismatchException if the new schema does more than a migration can
+     */
+    public List<String> warnings() {
+        return commit.warnings();
     }
 
     @Override

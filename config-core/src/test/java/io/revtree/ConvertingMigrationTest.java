@@ -199,18 +199,6 @@ class ConvertingMigrationTest extends MigratedTrees {
                 .hasMessageContaining("t.Dev.x = 3 (was legacy)");
     }
 
-    private static Schema withModes(String... values) {
-        FileDescriptorSet.Builder files = schema("Dev: enum.t.Mode mode = 20").files().toBuilder();
-        files.getFileBuilder(1)
-                .setEnumType(
-                        0,
-                        new ProtoFile("proto3")
-                                .enumeration("Mode", values)
-                                .file()
-                                .getEnumType(0));
-        return Schema.of(files.build(), "t.Root");
-    }
-
     @Test
     void enumValuesFollowTheirNamesAndARemovedOneNeedsAMapping() {
         Schema first = withModes("NONE", "A", "B", "C");

@@ -93,6 +93,19 @@ abstract class MigratedTrees {
         return schema;
     }
 
+    /** Returns the first schema with a field {@code mode}, whose enum has some values. */
+    static Schema withModes(String... values) {
+        FileDescriptorSet.Builder files = schema("Dev: enum.t.Mode mode = 20").files().toBuilder();
+        files.getFileBuilder(1)
+                .setEnumType(
+                        0,
+                        new ProtoFile("proto3")
+                                .enumeration("Mode", values)
+                                .file()
+                                .getEnumType(0));
+        return Schema.of(files.build(), "t.Root");
+    }
+
     /** Returns a schema in the package {@code u}. Its children are annotations by then. */
     static Schema repackaged(Schema schema) {
         FileDescriptorSet.Builder files = schema.files().toBuilder();

@@ -52,7 +52,8 @@ class MigrationTest extends MigratedTrees {
         assertThatThrownBy(prepared::submit)
                 .isInstanceOf(SchemaMismatchException.class)
                 .hasMessageContaining("t.Dev.legacy has 2, as in /devs/a, /devs/b")
-                .hasMessageEndingWith("--drop t.Dev.legacy --drop t.Root.spares");
+                .hasMessageEndingWith(
+                        "--drop t.Dev.legacy --drop t.Root.spares (in Java: drop(\"t.Dev.legacy\").drop(\"t.Root.spares\"))");
         assertThat(root.refresh().commit().sequence()).isZero();
     }
 

@@ -3,6 +3,7 @@ package io.revtree.internal.commit.repository;
 import io.revtree.Commit;
 import io.revtree.Divergence;
 import io.revtree.NoCommonAncestorException;
+import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.TransactionId;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -10,10 +11,12 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.DivergenceCount;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.graph.MergeBases;
+import io.revtree.internal.proto.schema.TreeSchema;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** Searches for a commit in the history of an open tree: by time, by descendants or by transaction. Thread-safe. */
+/** Searches for a commit in the history of an open tree: by time, by descendants, by migrations or by transaction. Thread-safe. */
 public final class HistorySearch {
 
     private final Repository repository;
@@ -63,6 +66,37 @@ public final class HistorySearch {
         return keptCommits()
                 .all(repository.branches().values())
                 .anyMatch(commit -> commit.transaction().equals(id));
+    }
+
+    /** Returns the schemas with which migrations have arrived on a branch. A later commit stands for one that was pruned. */
+    public List<TreeSchema> migratedSchemas(CommitObject newest) {
+        Commits commits = keptCommits();
+        return IntStream.rangeClosed(
+                        1, schemaOf(newest).migrations().migrations().size())
+                .mapToObj(count -> schemaOf(firstWithMigrations(count, newest, commits)))
+                .toList();
+    }
+
+    private CommitObject firstWithMigrations(int count, CommitObject newest, Commits commits) {
+        CommitObject first = newest;
+        for (long low = 0; low < first.sequence(); ) {
+            long middle = (low + first.sequence()) / 2;
+            try {
+                CommitObject commit = commits.ancestor(first, middle);
+                if (schemaOf(commit).migrations().migrations().size() >= count) {
+                    first = commit;
+                } else {
+                    low = middle + 1;
+                }
+            } catch (PrunedRevisionException e) {
+                low = middle + 1;
+            }
+        }
+        return first;
+    }
+
+    private TreeSchema schemaOf(CommitObject commit) {
+        return repository.schemas().read(commit.schema());
     }
 
     private Commits keptCommits() {

@@ -92,6 +92,19 @@ public record TreeSettings(
         return side.build();
     }
 
+    /** Returns the settings for the root that migrates a tree for a program. Its checks and observers expect the program's own root. */
+    public TreeSettings ofMigration() {
+        Builder migration = new Builder();
+        migration.author = author;
+        migration.branch = branch;
+        migration.cacheBytesMax = cacheBytesMax;
+        migration.clock = clock;
+        migration.commitTimeout = commitTimeout;
+        migration.hookTimeout = hookTimeout;
+        migration.keyring = keyring;
+        return migration.build();
+    }
+
     /** Mutable settings, which begin as the defaults. The caller checks the values. Not thread-safe. */
     public static final class Builder {
 

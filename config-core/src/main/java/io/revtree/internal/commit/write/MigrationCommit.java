@@ -1,5 +1,6 @@
 package io.revtree.internal.commit.write;
 
+import io.revtree.Commit;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
@@ -8,8 +9,12 @@ import io.revtree.SchemaMismatchException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.BranchUpdate;
 import io.revtree.internal.commit.branch.HookedAttempt;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.HistorySearch;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.proto.evolution.MigrationRequest;
+import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.RemovedField;
@@ -33,6 +38,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The migration of a branch. It converts the whole tree once, while no other commit has to wait. On each newer head it converts only what
@@ -40,13 +47,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MigrationCommit implements PreparedCommit {
 
+    private static final Logger LOG = LoggerFactory.getLogger(MigrationCommit.class);
+
     private static final int EXAMPLES_MAX = 3;
     private static final int COUNTS_MAX = 100;
 
     private final BranchWriter writer;
     private final Repository repository;
-    private final TreeSchema target;
-    private final MigrationRequest request;
+    private final MigrationPlanner planner;
     private final LongConsumer progress;
     private final Runnable landed;
 
@@ -56,15 +64,11 @@ public final class MigrationCommit implements PreparedCommit {
     /**
      * @param progress receives the number of nodes that were read so far
      * @param landed runs after the commit
-     *
      */
-    public MigrationCommit(
-            BranchWriter writer, TreeSchema target, MigrationRequest request, LongConsumer progress, Runnable landed) {
-
+    public MigrationCommit(BranchWriter writer, MigrationPlanner planner, LongConsumer progress, Runnable landed) {
         this.writer = writer;
         this.repository = writer.repository();
-        this.target = target;
-        this.request = request;
+        this.planner = planner;
         this.progress = progress;
         this.landed = landed;
     }
@@ -78,24 +82,60 @@ public final class MigrationCommit implements PreparedCommit {
     }
 
     public TreeSchema schema() {
-        return repository.schemas().read(planned(newestHead()).schema);
+        BranchHead head = newestHead();
+        Conversion next = planned(head);
+        return repository
+                .schemas()
+                .read(next.decision.isRepetition() && converted(head).isIdle() ? next.older : next.schema);
+    }
+
+    public List<String> warnings() {
+        Conversion next = planned(newestHead());
+        List<String> warnings = new ArrayList<>(next.decision.warnings());
+        List<String> moved = next.plan.olderNames().entrySet().stream()
+                .filter(freed -> freed.getKey().isMoved())
+                .map(Map.Entry::getValue)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!moved.isEmpty()) {
+            warnings.add(
+                    "a program with the previous schema can never use this branch again, since no migration can return "
+                            + SchemaProblems.firstOf(moved)
+                            + " to a freed number; to keep a way back, add the new field, write both, and drop the old one later");
+        }
+        return warnings;
+    }
+
+    /** Commits the migration for a caller who does not ask for its warnings, and logs them. */
+    public Commit submitAndLog() {
+        List<String> warnings = warnings();
+        Commit commit = submit().commit();
+        warnings.forEach(warning ->
+                LOG.warn("Migration of branch {}: {}", writer.branch().name(), warning));
+        return commit;
     }
 
     @Override
     public ConfigPreview preview() {
         BranchHead head = newestHead();
         Conversion done = converted(head);
-        return HookedAttempt.preview(writer.branch(), writer.infos().apply(done.message()), head, done.update(), null);
+        return HookedAttempt.preview(
+                writer.branch(), writer.infos().apply(done.message()), head, done.update(head), null);
     }
 
     @Override
     public CommitOutcome submit() {
-        Conversion ahead = converted(newestHead());
-        BranchUpdate unused = ahead.update(); // refuses while nobody waits
-        CommitOutcome outcome =
-                writer.commit(ahead.message(), head -> converted(head).update()).outcome();
+        BranchHead newest = newestHead();
+        Conversion ahead = converted(newest);
+        BranchUpdate unused = ahead.update(newest); // refuses while nobody waits
+        CommitOutcome outcome = writer.commit(
+                        ahead.message(), head -> converted(head).update(head))
+                .outcome();
         last = null;
-        landed.run();
+        if (!ahead.schema.equals(ahead.older)) {
+            landed.run();
+        }
         return outcome;
     }
 
@@ -107,7 +147,7 @@ public final class MigrationCommit implements PreparedCommit {
     private Conversion planned(BranchHead head) {
         Conversion known = last;
         BlobId older = head.commit().schema();
-        last = known != null && known.older.equals(older) ? known : new Conversion(older);
+        last = known != null && known.older.equals(older) ? known : new Conversion(head.commit());
         return last;
     }
 
@@ -122,6 +162,7 @@ public final class MigrationCommit implements PreparedCommit {
     private final class Conversion {
 
         private final BlobId older;
+        private final MigrationPlanner.Plan decision;
         private final SchemaMigration plan;
         private final BlobId schema;
 
@@ -136,10 +177,14 @@ public final class MigrationCommit implements PreparedCommit {
 
         private @Nullable Tree result;
 
-        Conversion(BlobId older) {
-            this.older = older;
-            this.plan = SchemaMigration.of(repository.schemas().read(older), target, request);
-            this.schema = repository.schemas().next(repository.schemas().idOf(plan.result()));
+        Conversion(CommitObject head) {
+            Schemas schemas = repository.schemas();
+            this.older = head.schema();
+            TreeSchema stored = schemas.read(older);
+            this.decision = planner.plan(stored, () -> new HistorySearch(repository).migratedSchemas(head));
+            this.plan = decision.migration();
+            TreeSchema named = plan.result().withMigrationNames(decision.names());
+            this.schema = named == stored ? older : schemas.next(schemas.idOf(named));
             if (!schema.equals(older)) {
                 repository.checkFormatForNew(schema);
             }
@@ -177,8 +222,8 @@ public final class MigrationCommit implements PreparedCommit {
                         .of(List.of(source, tree), result)
                         .get(1);
             }
-            unfit.refuseAny(
-                    "change these values first, or give them new ones with --map " + unfit.firstField() + ":OLD=NEW");
+            unfit.refuseAny("change these values first, or give them new ones with "
+                    + SchemaMigration.mapping(unfit.firstField(), "OLD"));
             source = tree;
             return this;
         }
@@ -202,7 +247,15 @@ public final class MigrationCommit implements PreparedCommit {
 
         String message() {
             String steps = plan.steps().described();
-            return steps.isEmpty() ? "migrate" : "migrate: " + steps;
+            String subject =
+                    decision.names().isEmpty() ? "migrate" : "migrate " + SchemaProblems.firstOf(decision.names());
+            return steps.isEmpty() ? subject : subject + ": " + steps;
+        }
+
+        /** Returns whether the converted head needs no commit. A needless rewrite would stop the running programs. */
+        boolean isIdle() {
+            return schema.equals(older)
+                    || (decision.isRepetition() && rewritten.values().stream().allMatch(count -> count == 0));
         }
 
         /** Returns the body of the message. It has the counts for ever, which a diff would have to read the whole tree for. */
@@ -218,7 +271,10 @@ public final class MigrationCommit implements PreparedCommit {
         }
 
         /** Returns the update for the newest head, or throws if that would lose values which were not dropped by name. */
-        BranchUpdate update() {
+        BranchUpdate update(BranchHead head) {
+            if (isIdle()) {
+                return new BranchUpdate.Change(head.tree());
+            }
             List<String> unasked = lost.keySet().stream()
                     .filter(field ->
                             lost.getOrDefault(field, 0L) > 0 && !plan.dropped().contains(field))
@@ -226,8 +282,7 @@ public final class MigrationCommit implements PreparedCommit {
             if (!unasked.isEmpty()) {
                 throw new SchemaMismatchException("the new schema removes fields that have values: "
                         + unasked.stream().map(this::described).collect(Collectors.joining("; "))
-                        + ". Keep the fields, or give up their values with --drop "
-                        + String.join(" --drop ", unasked));
+                        + ". Keep the fields, or give up their values with " + SchemaMigration.dropping(unasked));
             }
             return new BranchUpdate.Migrate(Objects.requireNonNull(result), result, schema, counts());
         }

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -112,8 +111,7 @@ public final class CombinedSchemas {
     static TreeSchema rewritten(TreeSchema older, TreeSchema newer, FieldPairing pairing) {
         OwnerOptions carried =
                 older.options.canonical(older.types).carriedBy(older.types, newer.types, pairing::successorsOf);
-        Set<String> filled =
-                pairing.allLinks().map(link -> link.target().getFullName()).collect(Collectors.toSet());
+        Set<String> filled = pairing.filled();
         for (String secret : newer.secretFields()) {
             carried = filled.contains(secret) ? carried : carried.withSecret(secret, true);
         }

@@ -5,10 +5,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.json.Misspelling;
+import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The search for the fields that a migration names. The beginning of a full name can be left out if the rest is unique. */
@@ -43,6 +45,21 @@ final class FieldNames {
         throw new SchemaMismatchException("the stored schema has no field " + name + "; "
                 + Objects.requireNonNullElse(
                         suggestion(name, fields), "write it as Message.field, with the older names"));
+    }
+
+    /** Returns all fields of a schema that a name can mean, also as the end of a path. */
+    static List<FieldDescriptor> matching(String name, TreeSchema schema) {
+        List<FieldDescriptor> found = new ArrayList<>();
+        for (int end = name.length(); end > 0; end = name.lastIndexOf('.', end - 1)) {
+            String first = name.substring(0, end);
+            String rest = name.substring(end);
+            schema.types.byName().values().stream()
+                    .flatMap(type -> type.getFields().stream())
+                    .filter(field -> isCalled(field.getFullName(), first))
+                    .flatMap(field -> Stream.ofNullable(path(field.getContainingType(), field.getName() + rest)))
+                    .forEach(path -> found.add(path.get(path.size() - 1)));
+        }
+        return found;
     }
 
     /** Returns the fields on a path with dots through singular sub-messages; null if there is no such path. */

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -178,6 +179,11 @@ final class FieldPairing {
     /** Returns the new versions of an older message, field or oneof. */
     Set<GenericDescriptor> successorsOf(@Nullable GenericDescriptor older) {
         return Collections.unmodifiableSet(successors.getOrDefault(older, Set.of()));
+    }
+
+    /** Returns the full names of the newer fields that take the values of older ones. */
+    Set<String> filled() {
+        return allLinks().map(link -> link.target().getFullName()).collect(Collectors.toSet());
     }
 
     Stream<Link> allLinks() {

@@ -31,7 +31,9 @@ public final class FieldRemoval {
         if (newer.migrations().isEmpty()) {
             return older;
         }
-        MigrationLog log = newer.migrations().carried(newer.types, older.types);
+        MigrationLog log = newer.migrations()
+                .carried(newer.types, older.types)
+                .withNames(older.migrations().names());
         return without(older, log.declaredIn(older.types).values()).withMigrations(log);
     }
 

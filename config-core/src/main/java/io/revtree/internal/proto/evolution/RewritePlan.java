@@ -96,9 +96,9 @@ final class RewritePlan {
                 && SecretMarks.isAny(from) == SecretMarks.isAny(to)
                 && (from.getType() == to.getType() || !(SchemaTypes.isMessage(from) || SchemaTypes.isMessage(to)));
         if (!fits) {
-            problems.add(
-                    from.getFullName() + " is " + kind(from) + ", and " + to.getFullName() + " is " + kind(to)
-                            + "; name a field for its values with --move, or give the new field an unused number and --drop the old one");
+            problems.add(from.getFullName() + " is " + kind(from) + ", and " + to.getFullName() + " is " + kind(to)
+                    + "; name a field for its values with --move, or give the new field an unused number and --drop the old one"
+                    + " (in Java: move, drop)");
         }
         return fits;
     }

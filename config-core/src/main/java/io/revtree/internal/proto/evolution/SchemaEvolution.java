@@ -111,6 +111,9 @@ public final class SchemaEvolution {
                 .flatMap(migration -> Stream.ofNullable(migration.rewrite()))
                 .flatMap(Steps::lines)
                 .forEach(line -> changes.add(new SchemaChange(line, false)));
+        other.migrations().names().stream()
+                .filter(name -> !schema.migrations().names().contains(name))
+                .forEach(name -> changes.add(new SchemaChange("+ migration " + name, false)));
         return SchemaChanges.between(schema, other, changes);
     }
 

@@ -6,6 +6,10 @@ import io.revtree.SchemaMismatchException;
 import io.revtree.SecretChanges;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.SecretMarks;
+import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
+import io.revtree.internal.proto.rewrite.Steps;
+import io.revtree.internal.proto.rewrite.ValueSpelling;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.RemovedField;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -33,9 +37,14 @@ import org.jspecify.annotations.Nullable;
  * @param steps its new entry in the log, which is empty for an ordinary upgrade
  * @param dropped the full names of the removed fields whose values may be lost
  * @param olderNames the full names of the removed fields in the older schema, by the fields as the result has freed them
+ * @param filled the full names of the new fields that take the values of older ones
  */
 public record SchemaMigration(
-        TreeSchema result, MigrationLog.Entry steps, List<String> dropped, Map<RemovedField, String> olderNames) {
+        TreeSchema result,
+        MigrationLog.Entry steps,
+        List<String> dropped,
+        Map<RemovedField, String> olderNames,
+        Set<String> filled) {
 
     private static final int DROPS_SHOWN_MAX = 12;
 
@@ -91,7 +100,54 @@ public record SchemaMigration(
         TreeSchema result = CombinedSchemas.upgraded(rest, given);
         refuseResealing(rest, result);
         plan.checkSecrets(result);
-        return new SchemaMigration(result, steps, FieldNames.fullNames(drops), olderNames);
+        return new SchemaMigration(result, steps, FieldNames.fullNames(drops), olderNames, pairing.filled());
+    }
+
+    /** Returns the migration that leaves a schema as it is. */
+    static SchemaMigration none(TreeSchema stored) {
+        return new SchemaMigration(stored, new MigrationLog.Entry(List.of(), null), List.of(), Map.of(), Set.of());
+    }
+
+    /**
+     * Refuses to remove a field or an enum value that no step names. It may belong to another release, which could never use it again.
+     *
+     * @param kind the words for this migration
+     */
+    void refuseImplicitRemovals(String kind) {
+        List<String> fields = steps.removed().stream()
+                .filter(field -> !field.isMoved())
+                .map(RemovedField::toString)
+                .filter(field -> !dropped.contains(field))
+                .toList();
+        if (!fields.isEmpty()) {
+            throw new SchemaMismatchException("the new schema lacks " + SchemaProblems.firstOf(fields) + ", and " + kind
+                    + " removes only the fields that it drops. Keep the fields, or give them up with "
+                    + dropping(fields));
+        }
+        for (Step step : Stream.ofNullable(steps.rewrite()).flatMap(Steps::of).toList()) {
+            for (EnumValue value : step.getFrom().getValuesList()) {
+                String name = value.getName();
+                if (value.getNumber() != 0
+                        && Steps.mapped(step, name).equals(name)
+                        && ValueSpelling.value(step.getTo(), name) == null) {
+                    throw new SchemaMismatchException(
+                            "the new schema lacks the value " + name + " of " + step.getField() + ", and " + kind
+                                    + " removes only the values that it maps. Keep the value, or replace it with "
+                                    + mapping(step.getField(), name));
+                }
+            }
+        }
+    }
+
+    /** Returns the steps that drop some fields, as a remedy spells them for the command line and for Java. */
+    public static String dropping(List<String> fields) {
+        return "--drop " + String.join(" --drop ", fields) + " (in Java: drop(\"" + String.join("\").drop(\"", fields)
+                + "\"))";
+    }
+
+    /** Returns the same for the step that maps a value. */
+    public static String mapping(String field, String old) {
+        return "--map %s:%s=NEW (in Java: map(\"%s\", \"%s\", \"NEW\"))".formatted(field, old, field, old);
     }
 
     /** Returns the end of the refusal of an upgrade: the migration that would store the newer schema, or why there is none. */
@@ -100,7 +156,7 @@ public record SchemaMigration(
             List<RemovedField> removed =
                     of(older, newer, MigrationRequest.NONE).steps.removed();
             String root = newer.root().fullName();
-            return "; to convert or remove the values, run revtree migrate --schema FILE"
+            return "; to convert or remove the values, use a Migration in Java, or run revtree migrate --schema FILE"
                     + (root.equals(older.root().fullName()) ? "" : " --root " + root)
                     + removed.stream()
                             .limit(DROPS_SHOWN_MAX)
@@ -152,8 +208,9 @@ public record SchemaMigration(
                         + mapping.field() + "; name " + field.getFullName());
             }
             if (pairing.successorsOf(field).isEmpty()) {
-                throw new SchemaMismatchException("the values of " + field.getFullName()
-                        + " are mapped, but the new schema has no field for them; name one with --move");
+                throw new SchemaMismatchException(
+                        "the values of " + field.getFullName()
+                                + " are mapped, but the new schema has no field for them; name one with --move (in Java: move)");
             }
             String other =
                     byField.computeIfAbsent(path, absent -> new TreeMap<>()).put(mapping.from(), mapping.to());
@@ -237,10 +294,7 @@ public record SchemaMigration(
                 .distinct()
                 .toList();
         FieldDescriptor found = FieldNames.find(name, missing);
-        boolean isDone = older.migrations().migrations().stream()
-                .flatMap(entry -> entry.removed().stream())
-                .anyMatch(field -> FieldNames.isCalled(field.toString(), name));
-        if (found != null || isDone) {
+        if (found != null || hasRemoved(older, name)) {
             return found;
         }
         FieldDescriptor present = FieldNames.find(name, fieldsOf(plain));
@@ -256,6 +310,13 @@ public record SchemaMigration(
                         missing.isEmpty()
                                 ? "it removes none"
                                 : "it removes " + SchemaProblems.firstOf(FieldNames.fullNames(missing))));
+    }
+
+    /** Returns whether a migration of a schema has removed a field with a name. */
+    static boolean hasRemoved(TreeSchema schema, String name) {
+        return schema.migrations().migrations().stream()
+                .flatMap(entry -> entry.removed().stream())
+                .anyMatch(field -> FieldNames.isCalled(field.toString(), name));
     }
 
     private static void refuseSplit(FieldPairing pairing) {

@@ -119,15 +119,11 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
                     && value.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED
                     && !WireValue.of(wireType, 0).hasBytes()) {
                 values.addAll(value.unpacked(wireType));
-            } else if (isStored(place, value)) {
+            } else if (Steps.isStored(place, value)) {
                 values.add(value);
             }
         }
         return values;
-    }
-
-    private static boolean isStored(Place place, WireValue value) {
-        return place.getIsRepeated() || place.getHasPresence() || !value.isZero();
     }
 
     private void apply(
@@ -146,7 +142,7 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         if (problem == null && values.size() > 1 && !to.getIsRepeated()) {
             problem = "has " + values.size() + " values, and the new field takes one; remove the others first";
         }
-        values.removeIf(value -> !isStored(to, value));
+        values.removeIf(value -> !Steps.isStored(to, value));
         if (problem == null
                 && !values.isEmpty()
                 && !put(fields, to, 0, to.getIsPacked() ? List.of(WireValue.packed(values)) : values)) {

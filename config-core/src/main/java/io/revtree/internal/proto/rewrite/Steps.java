@@ -73,6 +73,11 @@ public final class Steps {
         return text;
     }
 
+    /** Returns whether a field stores a value. A default without presence is not stored. */
+    public static boolean isStored(Place place, WireValue value) {
+        return place.getIsRepeated() || place.getHasPresence() || !value.isZero();
+    }
+
     /** Returns whether an old enum value has the same number after a step. */
     public static boolean keeps(Step step, EnumValue value) {
         WireValue now = ValueSpelling.value(step.getTo(), mapped(step, value.getName()));

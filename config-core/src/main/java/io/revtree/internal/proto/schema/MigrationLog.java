@@ -31,13 +31,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param migrations oldest first
  * @param freed the fields that they have removed or moved, under the present names of their messages. Their numbers are never used again
+ * @param names those of the named migrations that are done. They stand apart from the entries, so a name alone holds up no merge, restore
+ *     or workflow
  */
-public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
+public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, List<String> names) {
 
     /** The required feature of a schema with migrations. */
     public static final String FEATURE = "migrations";
 
-    public static final MigrationLog NONE = new MigrationLog(List.of(), List.of());
+    /** The further required feature of a schema with names of migrations. */
+    static final String NAMES_FEATURE = "named_migrations";
+
+    public static final MigrationLog NONE = new MigrationLog(List.of(), List.of(), List.of());
 
     /** The kind of a step that removes a field. */
     private static final int REMOVAL = 1;
@@ -81,10 +86,11 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
         }
     }
 
-    /** Sorts the fields, so that equal logs have equal bytes. */
+    /** Sorts the fields and the names, so that equal logs have equal bytes. */
     public MigrationLog {
         migrations = List.copyOf(migrations);
         freed = sorted(freed);
+        names = List.copyOf(new TreeSet<>(names));
     }
 
     private static List<RemovedField> sorted(Collection<RemovedField> fields) {
@@ -93,6 +99,15 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
         return List.copyOf(distinct);
     }
 
+    /** Returns the required features of a schema with this log. */
+    List<String> features() {
+        if (!names.isEmpty()) {
+            return List.of(FEATURE, NAMES_FEATURE);
+        }
+        return isEmpty() ? List.of() : List.of(FEATURE);
+    }
+
+    /** Returns whether no migration has removed or converted a field. The log can still have names. */
     public boolean isEmpty() {
         return migrations.isEmpty();
     }
@@ -128,13 +143,24 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
     /** Returns this log with one more migration, and with all numbers that are freed then. */
     public MigrationLog with(Entry migration, List<RemovedField> allFreed) {
         return new MigrationLog(
-                Stream.concat(migrations.stream(), Stream.of(migration)).toList(), allFreed);
+                Stream.concat(migrations.stream(), Stream.of(migration)).toList(), allFreed, names);
     }
 
-    /** Returns this log with the freed numbers that another one has for the same migrations. */
+    /** Returns this log with further names. */
+    public MigrationLog withNames(List<String> further) {
+        return new MigrationLog(
+                migrations,
+                freed,
+                Stream.concat(names.stream(), further.stream()).toList());
+    }
+
+    /** Returns this log with the freed numbers and the names that another one has for the same migrations. */
     public MigrationLog joinedWith(MigrationLog other) {
         return new MigrationLog(
-                migrations, Stream.concat(freed.stream(), other.freed.stream()).toList());
+                        migrations,
+                        Stream.concat(freed.stream(), other.freed.stream()).toList(),
+                        names)
+                .withNames(other.names);
     }
 
     /** Returns this log for another version of its types. A number is freed in every message that reads the values of its own. */
@@ -145,11 +171,12 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
         Map<String, Set<Descriptor>> successors = from.successorsIn(to);
         return new MigrationLog(
                 migrations,
-                freed.stream().flatMap(field -> field.in(successors)).toList());
+                freed.stream().flatMap(field -> field.in(successors)).toList(),
+                names);
     }
 
     /** Returns whether a number of a message is freed. */
-    boolean frees(Descriptor type, int number) {
+    public boolean frees(Descriptor type, int number) {
         return freedAt(type, number).findAny().isPresent();
     }
 
@@ -164,7 +191,7 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
     }
 
     /** Returns whether a rewrite has taken the number from an enum value with that name and number. */
-    boolean hasRetired(EnumValueDescriptor value) {
+    public boolean hasRetired(EnumValueDescriptor value) {
         EnumValue old = EnumValue.newBuilder()
                 .setName(value.getName())
                 .setNumber(value.getNumber())
@@ -211,6 +238,7 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
         }
         out.uvarint(freed.size());
         freed.forEach(field -> write(field, out));
+        names.forEach(out::string);
         return out.toByteArray();
     }
 
@@ -249,8 +277,11 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed) {
         for (int left = in.length(); left > 0; left--) {
             freed.add(read(in));
         }
-        in.expectEnd();
-        return new MigrationLog(migrations, freed);
+        List<String> names = new ArrayList<>();
+        while (!in.atEnd()) {
+            names.add(in.string());
+        }
+        return new MigrationLog(migrations, freed, names);
     }
 
     private static RemovedField read(ByteReader in) {

@@ -78,7 +78,7 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
         unknown.removeAll(Arrays.stream(OwnerOption.values())
                 .map(option -> option.feature)
                 .toList());
-        unknown.remove(MigrationLog.FEATURE);
+        unknown.removeAll(List.of(MigrationLog.FEATURE, MigrationLog.NAMES_FEATURE));
         if (!unknown.isEmpty()) {
             throw new UnreadableTreeException("the stored schema requires " + SchemaProblems.firstOf(unknown)
                     + ", which this release does not have; use a newer version of the program");

@@ -98,7 +98,7 @@ public final class TreeSchema {
         addMergeKeys(options, types);
         String rootFile = root.descriptor().getFile().getName();
         FileDescriptorSet files = anyTypes.addTo(imported, rootFile);
-        if (!migrations.isEmpty()) {
+        if (!migrations.features().isEmpty()) {
             files = RootFileOption.MIGRATIONS.addTo(files, rootFile, migrations.encode());
         }
         this.storedBody = new SchemaBody(root.fullName(), SchemaFiles.canonical(files), required()).encode();
@@ -268,6 +268,11 @@ public final class TreeSchema {
         return new TreeSchema(root, imported, anyTypes, types, options, replacesKey, log);
     }
 
+    /** Returns this schema with the names of further migrations that are done. */
+    public TreeSchema withMigrationNames(List<String> names) {
+        return withMigrations(migrations.withNames(names));
+    }
+
     /** Returns the migrations that have led to this schema. Only stored schemas have any. */
     public MigrationLog migrations() {
         return migrations;
@@ -370,9 +375,9 @@ public final class TreeSchema {
 
     /** Returns the names of the features that every program must know; any of them needs format version 2. */
     public List<String> required() {
-        return migrations.isEmpty()
+        return migrations.features().isEmpty()
                 ? options.required()
-                : Stream.concat(options.required().stream(), Stream.of(MigrationLog.FEATURE))
+                : Stream.concat(options.required().stream(), migrations.features().stream())
                         .sorted()
                         .toList();
     }

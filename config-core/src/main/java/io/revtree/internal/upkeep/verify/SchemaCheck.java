@@ -94,6 +94,9 @@ final class SchemaCheck {
         }
         String which = isFirst ? "its first parent" : "its second parent";
         MigrationLog log = own.schema().migrations();
+        if (!log.names().containsAll(parents.schema().migrations().names())) {
+            problems.accept("its schema lacks the name of a migration of " + which);
+        }
         if (log.era() > parents.schema().migrations().era()
                 && log.includes(parents.schema().migrations())) {
             return; // a rewrite can change any type

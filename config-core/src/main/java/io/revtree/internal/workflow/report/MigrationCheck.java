@@ -83,21 +83,27 @@ public record MigrationCheck(
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the migration takes away the targets of the reconciler " + name + ", " + pattern
-                            + "; stop it, and delete its records with revtree reconcile --forget " + name);
+                            + "; stop it, and delete its records with revtree reconcile --forget " + name
+                            + inJava("forget(\"" + name + "\")"));
         }
         if (records.header().getStaging().getRolloutsCount() > 0) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the reconciler " + name
                             + " has an open roll-out, whose later waves would get other states than it has tried; wait for its end, which revtree rollout "
-                            + name + " shows");
+                            + name + " shows" + inJava("status(\"" + name + "\")"));
         }
         if (records.header().getPause() == Header.Pause.NONE && changesInput(pattern, records)) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the migration changes the input of the reconciler " + name + "; run revtree pause " + name
-                            + " first, and resume it when its driver fits the new schema");
+                            + " first" + inJava("pause(\"" + name + "\", author)")
+                            + ", and resume it when its driver fits the new schema");
         }
+    }
+
+    private static String inJava(String call) {
+        return " (in Java: reconcilers()." + call + ")";
     }
 
     private boolean losesTargets(TargetPattern pattern, Records records) {
