@@ -5,6 +5,7 @@ import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
 import io.revtree.Keyring;
+import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.SecretException;
 import io.revtree.spi.SecretCipher;
@@ -142,6 +143,11 @@ public final class RevtreeAutoConfiguration {
     InitializingBean revtreeKeyringCheck(ConfigRoot root, ObjectProvider<Keyring> keyring) {
         return () ->
                 keyring.ifAvailable(keys -> keys.checkOpens(root.head().schema().sealingKey()));
+    }
+
+    @Bean
+    MigrationBeans revtreeMigrations(ObjectProvider<Migration> migrations, ConfigurableListableBeanFactory beans) {
+        return new MigrationBeans(migrations, beans);
     }
 
     @Bean

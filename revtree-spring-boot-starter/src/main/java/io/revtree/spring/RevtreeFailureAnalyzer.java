@@ -1,8 +1,10 @@
 package io.revtree.spring;
 
 import io.revtree.ConfigException;
+import io.revtree.ConfigRoot;
 import io.revtree.store.StoreException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanInstantiationException;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
@@ -19,8 +21,10 @@ final class RevtreeFailureAnalyzer implements FailureAnalyzer {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof BeanCreationException creation) {
                 own = isOwn(creation.getResourceDescription());
+            } else if (cause instanceof BeanInstantiationException instantiation) {
+                own |= instantiation.getBeanClass() == ConfigRoot.class;
             }
-            // An exception in a bean of the application needs its trace.
+            // An exception in any other bean of the application needs its trace.
             if (own && (cause instanceof ConfigException || cause instanceof StoreException)) {
                 return new FailureAnalysis("Revtree could not open the tree: " + cause.getMessage(), null, failure);
             }

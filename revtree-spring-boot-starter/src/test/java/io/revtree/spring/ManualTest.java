@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The manual's page about Spring Boot shows code that is compiled: from these tests, or from the example. */
+/** The manual's pages about Spring Boot show code that is compiled: from these tests, or from the example. */
 class ManualTest {
 
-    private static final Path PAGE = Path.of("../docs/guides/spring-boot.md");
     private static final List<Path> COMPILED =
             List.of(Path.of("../revtree-spring-boot-starter/src/test"), Path.of("../examples/inventory-service/src"));
 
@@ -33,11 +33,12 @@ class ManualTest {
         }
     }
 
-    @Test
-    void thePageShowsCompiledCode() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"spring-boot.md", "spring-deployment.md"})
+    void thePageShowsCompiledCode(String page) throws IOException {
         String compiled = COMPILED.stream().map(ManualTest::sources).collect(Collectors.joining());
         List<String> shown = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(PAGE))
+                .matcher(Files.readString(Path.of("../docs/guides", page)))
                 .results()
                 .flatMap(block -> Stream.of(block.group(1).split("…", -1))) // an ellipsis stands for omitted code
                 .map(ManualTest::withoutSpace)

@@ -60,8 +60,7 @@ class OutdatedInstanceTest {
 
     private static void convert(ApplicationContext context) {
         try (ConfigRoot newer = ConfigRoot.load(context.getBean(KvStore.class))) {
-            newer.migrate(Migration.to(ShopSchemas.changed(
-                    shop -> shop.getFieldBuilder(0).setType(FieldDescriptorProto.Type.TYPE_UINT64))));
+            newer.migrate(Migration.to(ShopSchemas.withTillsAs(FieldDescriptorProto.Type.TYPE_UINT64)));
         }
     }
 

@@ -1,22 +1,21 @@
 package io.revtree.spring;
 
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.Schema;
 import io.revtree.spring.shop.Shop;
-import java.util.function.Consumer;
 
 /** Schemas of other releases of the application whose root type is {@link Shop}. */
 final class ShopSchemas {
 
     private ShopSchemas() {}
 
-    static Schema changed(Consumer<DescriptorProto.Builder> change) {
+    static Schema withTillsAs(FieldDescriptorProto.Type type) {
         FileDescriptorProto.Builder file = Shop.getDescriptor().getFile().toProto().toBuilder();
-        change.accept(file.getMessageTypeBuilder(0));
+        file.getMessageTypeBuilder(0).getFieldBuilder(0).setType(type);
         try {
             return Schema.of(
                     DynamicMessage.getDefaultInstance(FileDescriptor.buildFrom(file.build(), new FileDescriptor[0])
