@@ -196,8 +196,12 @@ abstract class AbstractConfigView implements ConfigView {
         String held = message.getDescriptorForType().getFullName();
         throw new TypeMismatchException(
                 fromRoot(path),
-                "holds " + held + " as " + message.getClass().getName() + ", which is not a " + type.getName()
-                        + "; read it as what it is, and open the root with a generated message"
-                        + " to get generated classes");
+                "holds " + held + " as " + message.getClass().getName() + ", which is not a " + type.getName() + "; "
+                        + remedyForClass());
+    }
+
+    /** Returns the remedy for a read that asks for another class than its message has. */
+    String remedyForClass() {
+        return "read it as what it is, and open the root with a generated message to get generated classes";
     }
 }

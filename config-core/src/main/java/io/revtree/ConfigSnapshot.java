@@ -530,6 +530,14 @@ public final class ConfigSnapshot extends AbstractConfigView {
         return Projection.of(tree, visible.set());
     }
 
+    @Override
+    String remedyForClass() {
+        return tree.context().era() < repository.context().era()
+                ? "this commit is from before a migration that converted values, so it has types of its own; read it without a class,"
+                        + " as a DynamicMessage, or with getField"
+                : super.remedyForClass();
+    }
+
     /** Returns the tree with its hidden nodes. */
     Tree whole() {
         return tree;

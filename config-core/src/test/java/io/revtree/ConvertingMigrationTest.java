@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Empty;
 import io.revtree.internal.tree.object.GoldenFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -350,5 +351,46 @@ class ConvertingMigrationTest extends MigratedTrees {
                 .isNotEqualTo(root.prepareMigration(Migration.to(FIRST).map("legacy", "x", "2"), nodes -> {})
                         .preview()
                         .changeId());
+    }
+
+    @Test
+    void aMappingToTheDefaultIsRefusedWhileTheFieldIsUnsetSomewhere() {
+        Schema first = schema("Dev: bool enabled = 20");
+        program(first).setField("/devs/a", "enabled", true);
+        Migration moving = Migration.to(schema("Dev: bool disabled = 21")).move("enabled", "disabled");
+        PreparedMigration inverting = root.prepareMigration(moving.map("enabled", "true", "false"), nodes -> {});
+
+        assertThatThrownBy(inverting::submit)
+                .hasMessageContainingAll("t.Dev.enabled is unset at 4 places, as in /devs/b", "optional");
+        assertThat(root.branch("lab", "main")
+                        .migrate(moving.map("enabled", "true", ""))
+                        .message())
+                .endsWith("1 converted");
+
+        List.of("/devs/b", "/devs/c", "/spares/s1", "/spares/s2").forEach(path -> root.setField(path, "enabled", true));
+        Commit made = inverting.submit().commit();
+        assertThat(made.message()).endsWith("5 converted");
+    }
+
+    @Test
+    void onlyAMoveWarnsThatThePreviousProgramCannotReturn() {
+        assertThat(root.prepareMigration(Migration.to(schema("-legacy", "Dev: string legacy = 20")), nodes -> {})
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("previous schema can never", "t.Dev.legacy");
+        assertThat(root.prepareMigration(
+                                Migration.to(schema("-unused", "-metric", "Route: int64 metric = 2")), nodes -> {})
+                        .warnings())
+                .isEmpty();
+    }
+
+    @Test
+    void aTypedReadFromBeforeAConversionNamesTheMigration() {
+        root.migrate(Migration.to(FIRST).map("legacy", "x", "z"));
+
+        assertThatThrownBy(() -> program(FIRST).at("old").get("/devs/a", Empty.class))
+                .hasMessageContainingAll("before a migration", "DynamicMessage")
+                .hasMessageNotContaining("open the root");
     }
 }

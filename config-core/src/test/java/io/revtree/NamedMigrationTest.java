@@ -169,7 +169,7 @@ class NamedMigrationTest extends MigratedTrees {
         assertThatThrownBy(() -> root.migrate(fewer)).hasMessageContaining("map(\"t.Dev.mode\", \"B\", \"NEW\")");
         assertThat(root.prepareMigration(fewer.map("mode", "B", "A"), nodes -> {})
                         .warnings())
-                .containsExactly("the stored schema has no value NEVER of mode, so its steps are skipped");
+                .contains("the stored schema has no value NEVER of mode, so its steps are skipped");
     }
 
     @Test

@@ -106,6 +106,7 @@ class PackageOrderTest {
             "Schema",
             "ScheduledPruning",
             "Skipped",
+            "StartupMigrations",
             "TreeEditor",
             "AbstractConfigView");
 

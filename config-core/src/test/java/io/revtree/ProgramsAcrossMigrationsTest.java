@@ -111,4 +111,14 @@ class ProgramsAcrossMigrationsTest extends MigratedTrees {
             earlier.call(program, "close");
         }
     }
+
+    @Test
+    void anOlderProgramStillReadsItsOldValuesAfterAConversion() {
+        ConfigRoot older = program(FIRST);
+        root.migrate(Migration.to(FIRST).map("legacy", "y", "z"));
+
+        assertThatThrownBy(older::refresh).isInstanceOf(SchemaMismatchException.class);
+        assertThatThrownBy(() -> older.setField("/devs/b", "note", "late")).isInstanceOf(SchemaMismatchException.class);
+        assertThat(text(older, "/devs/b")).isEqualTo("{id:b,note:n,legacy:y}");
+    }
 }

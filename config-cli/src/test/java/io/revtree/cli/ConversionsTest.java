@@ -252,4 +252,24 @@ class ConversionsTest {
 
         assertThat(refusal("undo", "/slots/0", "card")).contains("'wide'");
     }
+
+    @Test
+    void theFilesOfAFolderNeverTakeAMoveBack() throws IOException {
+        Path files = folder.resolve("config");
+        done("export", "--dir", files.toString(), "--split", "/devices/*");
+        done(
+                "migrate",
+                "--schema",
+                schema("string mode = 3;", "string old_mode = 13; string mode = 14;"),
+                "--move",
+                "Device.mode=old_mode");
+
+        assertThat(refusal("apply", files.toString())).contains("export the folder again");
+        done("export", "--dir", files.toString());
+        done("apply", files.toString());
+
+        assertThat(Files.readAllLines(files.resolve("devices/a.yaml")))
+                .contains("old_mode: x")
+                .noneMatch(line -> line.startsWith("mode"));
+    }
 }

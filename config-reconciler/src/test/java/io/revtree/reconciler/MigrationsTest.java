@@ -16,6 +16,9 @@ import io.revtree.status.TargetStatus;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations send nothing to devices by themselves. The reconciler is a program with the older schema. */
 class MigrationsTest extends Campuses {
@@ -234,5 +237,62 @@ class MigrationsTest extends Campuses {
         await(() -> rollouts(shell).halted() != null);
         assertThat(rollouts(shell).halted()).contains("--wave-by");
         assertThat(calls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"9", ""})
+    void aTargetWhoseValueIsMappedToAnotherIsCalledWithTheValueThatItHad(String vlan) {
+        ConfigRoot program = create(2);
+        setVlan(program, "s1", 7);
+        program.close();
+        ConfigRoot shell = shell();
+        List<String> inputs = new CopyOnWriteArrayList<>();
+        closing(Reconciler.builder(shell, "push", SWITCHES, Message.class)
+                .timeout(HANG)
+                .start(target -> inputs.add(String.valueOf(target.applied()).replaceAll("\\s+", " "))));
+        arrived(shell);
+        inputs.clear();
+        Migration migration = Migration.to(shell.head().schema()).map("Switch.vlan", "7", vlan);
+
+        assertThatThrownBy(() -> shell.migrate(migration)).hasMessageContaining("reconcilers().pause(\"push\"");
+        shell.reconcilers().pause("push", "anna");
+        commitReaching(1, shell, branch -> branch.prepareMigration(migration, count -> {}));
+        shell.reconcilers().resume("push");
+        arrived(shell);
+
+        assertThat(inputs).containsExactly("name: \"s1\" vlan: 7 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "'', 1"})
+    void aValueThatTheNewTypeLacksMakesItsTargetDueOnlyIfItIsCleared(String profile, int due) {
+        ConfigRoot program = create(2);
+        program.setField(path("s1"), "profile", "lab");
+        Reconciler push = start(program);
+        arrived(program);
+        push.close();
+        ConfigRoot shell = shell();
+        shell.reconcilers().pause("push", "anna");
+        Migration migration = Migration.to(retyped("Switch", "profile", FieldDescriptorProto.Type.TYPE_INT32))
+                .map("Switch.profile", "lab", profile);
+
+        commitReaching(due, shell, branch -> branch.prepareMigration(migration, count -> {}));
+
+        assertThat(status(shell).due()).isEqualTo(due);
+    }
+
+    @Test
+    void aMappedValueMakesItsReadersDue() {
+        ConfigRoot program = create(2);
+        program.setField("/profiles/office", "mtu", 1400);
+        Reconciler push = start(push(program), target -> target.view().get("/profiles/office"));
+        arrived(program);
+        push.close();
+        ConfigRoot shell = shell();
+        shell.reconcilers().pause("push", "anna");
+
+        shell.migrate(Migration.to(shell.head().schema()).map("Profile.mtu", "1400", "9000"));
+
+        assertThat(status(shell).due()).isEqualTo(2);
     }
 }

@@ -19,6 +19,7 @@ import io.revtree.internal.commit.repository.PatternBinding;
 import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ChangedLeaf;
@@ -94,14 +95,15 @@ public interface Bridge {
     }
 
     /**
-     * Returns a hash of the steps that have given values another spelling, so that older texts mean something else; null if the migrations
-     * of a stored schema have no such step.
+     * Returns a hash of the steps after which older texts mean something else: they map values, or move them away from a name that the
+     * schema still has. Returns null if the migrations of a stored schema have no such step.
      */
     static @Nullable String mappingsHash(Schema schema) {
         ByteWriter steps = new ByteWriter();
         CORE.compiled(schema).migrations().rewrites().stream()
                 .flatMap(Steps::of)
-                .filter(step -> step.getMappingsCount() > 0)
+                .filter(step ->
+                        step.getMappingsCount() > 0 || SchemaMigration.leavesNameInUse(step, CORE.compiled(schema)))
                 .forEach(step -> steps.bytes(step.toByteArray()));
         byte[] bytes = steps.toByteArray();
         return bytes.length == 0

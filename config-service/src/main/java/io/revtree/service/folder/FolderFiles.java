@@ -116,8 +116,9 @@ public final class FolderFiles {
         Manifest manifest = text == null ? null : Manifest.parse(text, folder.shown(Manifest.FILE), faults);
         FolderFiles files = null;
         if (manifest != null && older == null && manifest.isOutdatedFor(schema)) {
-            throw new InputException("a migration has given values another spelling, and only one of " + folder.folder()
-                    + " and the branch has that; export the folder again, with revtree export --dir DIR");
+            throw new InputException(
+                    "a migration has given values another spelling or place, and only one of " + folder.folder()
+                            + " and the branch has that; export the folder again, with revtree export --dir DIR");
         }
         if (manifest != null) {
             try {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param commit the id of the commit that was exported; null in a folder that was written by hand
  * @param exportedPatterns the patterns of that export. The folder never had the nodes of a pattern that was added later
  * @param longKeys the keys, as paths have them, that are too long for the name of a file
- * @param mappings the hash of the steps that had given values another spelling before that export; null if there were none
+ * @param mappings the hash of the steps that had given values another spelling or place before that export; null if there were none
  */
 public record Manifest(
         String name,
@@ -142,7 +142,7 @@ public record Manifest(
                                         || FileNames.of(segments[i]).contains(parts[i])));
     }
 
-    /** Returns whether the files were exported across a mapping of values, so that an unedited one would take that back. */
+    /** Returns whether the files were exported across a mapping or a move of values, so that an unedited one would take that back. */
     boolean isOutdatedFor(Schema schema) {
         return commit != null && !Objects.equals(mappings, Bridge.mappingsHash(schema));
     }

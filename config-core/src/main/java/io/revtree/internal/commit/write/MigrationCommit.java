@@ -25,6 +25,7 @@ import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.ForwardConversion.Effect;
 import io.revtree.internal.tree.walk.ForwardConversion.Loss;
 import io.revtree.internal.tree.walk.ForwardConversion.Rewritten;
+import io.revtree.internal.tree.walk.ForwardConversion.Unset;
 import io.revtree.internal.tree.walk.UnfitValues;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
@@ -170,6 +171,7 @@ public final class MigrationCommit implements PreparedCommit {
         private final Map<String, Long> lost = new TreeMap<>();
 
         private final Map<String, Long> rewritten = new TreeMap<>();
+        private final Map<String, Long> unset = new TreeMap<>();
         private final Map<String, List<String>> examples = new HashMap<>();
 
         /** The newest tree that was converted, and the result. */
@@ -205,12 +207,13 @@ public final class MigrationCommit implements PreparedCommit {
                             writer.branch().head().tree());
             ForwardConversion conversion = new ForwardConversion(
                             plan.result(), repository.schemas().eraOf(older))
-                    .counting(() -> progress.accept(++visited));
+                    .forMigration(() -> progress.accept(++visited));
             UnfitValues unfit = new UnfitValues();
             if (lost.isEmpty() && plan.steps().rewrite() == null) {
                 result = tree;
             } else if (source == null || result == null || source.context() != tree.context()) {
                 lost.replaceAll((field, count) -> 0L);
+                unset.clear();
                 rewritten.replaceAll((field, count) -> 0L);
                 result = conversion.at(tree, ConfigPath.ROOT, null, unfit.andThen(effect -> count(effect, 1)));
             } else {
@@ -231,17 +234,24 @@ public final class MigrationCommit implements PreparedCommit {
         private void count(Effect effect, long sign) {
             if (effect instanceof Rewritten each) {
                 rewritten.merge(each.value().field(), sign, Long::sum);
+            } else if (effect instanceof Unset each) {
+                unset.merge(each.value().field(), sign, Long::sum);
+                noteExample(each.value().field(), each, sign);
             } else if (effect instanceof Loss loss) {
                 RemovedField field = loss.value().field();
                 String name = plan.olderNames().getOrDefault(field, field.toString());
                 lost.merge(name, sign * loss.count(), Long::sum);
-                List<String> paths = examples.computeIfAbsent(name, absent -> new ArrayList<>());
-                if (sign < 0) {
-                    paths.remove(loss.place().toString());
-                } else if (paths.size() < EXAMPLES_MAX
-                        && !paths.contains(loss.place().toString())) {
-                    paths.add(loss.place().toString());
-                }
+                noteExample(name, loss, sign);
+            }
+        }
+
+        private void noteExample(String field, Effect effect, long sign) {
+            List<String> paths = examples.computeIfAbsent(field, absent -> new ArrayList<>());
+            if (sign < 0) {
+                paths.remove(effect.place().toString());
+            } else if (paths.size() < EXAMPLES_MAX
+                    && !paths.contains(effect.place().toString())) {
+                paths.add(effect.place().toString());
             }
         }
 
@@ -270,7 +280,7 @@ public final class MigrationCommit implements PreparedCommit {
                             .collect(Collectors.joining("\n", "\n\n", lines.size() > COUNTS_MAX ? "\nand more" : ""));
         }
 
-        /** Returns the update for the newest head, or throws if that would lose values which were not dropped by name. */
+        /** Returns the update for the newest head, or throws if that would lose values which were not dropped or cleared by name. */
         BranchUpdate update(BranchHead head) {
             if (isIdle()) {
                 return new BranchUpdate.Change(head.tree());
@@ -281,15 +291,25 @@ public final class MigrationCommit implements PreparedCommit {
                     .toList();
             if (!unasked.isEmpty()) {
                 throw new SchemaMismatchException("the new schema removes fields that have values: "
-                        + unasked.stream().map(this::described).collect(Collectors.joining("; "))
+                        + unasked.stream()
+                                .map(field -> field + " has " + lost.get(field) + examplesOf(field))
+                                .collect(Collectors.joining("; "))
                         + ". Keep the fields, or give up their values with " + SchemaMigration.dropping(unasked));
             }
+            unset.forEach((field, count) -> {
+                if (count > 0) {
+                    throw new SchemaMismatchException(
+                            field + " is unset at " + count + (count == 1 ? " place" : " places") + examplesOf(field)
+                                    + ", and a value is mapped to the default, so the two could not be told apart afterwards. Declare the new"
+                                    + " field optional, or map the value to an empty text if it is meant to be cleared");
+                }
+            });
             return new BranchUpdate.Migrate(Objects.requireNonNull(result), result, schema, counts());
         }
 
-        private String described(String field) {
+        private String examplesOf(String field) {
             List<String> paths = examples.getOrDefault(field, List.of());
-            return field + " has " + lost.get(field) + (paths.isEmpty() ? "" : ", as in " + String.join(", ", paths));
+            return paths.isEmpty() ? "" : ", as in " + String.join(", ", paths);
         }
     }
 }

@@ -74,6 +74,11 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                         absent.stream(),
                         idle.stream().map(mapping -> "value " + mapping.from() + " of " + mapping.field()))
                 .forEach(name -> warnings.add("the stored schema has no " + name + ", so its steps are skipped"));
+        if (stored.migrations().names().isEmpty()) {
+            warnings.add(
+                    "programs of release 0.4 and earlier cannot read a schema with named migrations; any that has the store open fails"
+                            + " on this branch from this commit on, and commits nothing");
+        }
         return new Plan(migration, names, false, warnings);
     }
 

@@ -319,6 +319,21 @@ public record SchemaMigration(
                 .anyMatch(field -> FieldNames.isCalled(field.toString(), name));
     }
 
+    /** Returns whether a step of a stored schema has moved values away from a name that still has a field. */
+    public static boolean leavesNameInUse(Step step, TreeSchema schema) {
+        String path = step.getFrom().getPath();
+        if (path.equals(step.getTo().getPath())) {
+            return false;
+        }
+        // The freed numbers tell the present name of the message.
+        return step.getFrom().getNumbersCount() > 1
+                ? !FieldNames.matching(path, schema).isEmpty()
+                : schema.migrations().freed().stream()
+                        .anyMatch(field -> field.isMoved()
+                                && field.name().equals(path)
+                                && schema.types.field(field.toString()) != null);
+    }
+
     private static void refuseSplit(FieldPairing pairing) {
         List<String> split = pairing.allLinks()
                 .filter(link -> link.from().size() == 1 && pairing.removed.contains(link.source()))

@@ -129,6 +129,10 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
     private void apply(
             Step step, List<WireValue> old, SortedMap<Integer, List<WireValue>> fields, String above, int depth) {
         if (old.isEmpty()) {
+            if (MappingKinds.mapsToDefault(step)) {
+                met.accept(new Rewriter.Value(
+                        step.getField(), pathOf(step.getFrom(), above), pathOf(step.getTo(), above), old, null));
+            }
             return;
         }
         Place to = step.getTo();

@@ -18,6 +18,7 @@ public final class Rewriter {
      * @param field the full name in the old schema
      * @param path the old names of the fields that lead to it, with dots, and without positions and keys
      * @param newPath the same path with the place that the step gives the value
+     * @param old empty for an unset field, which is met only if the step maps a value to the default
      * @param problem why it was left out, with the remedy; null if it was converted
      */
     public record Value(

@@ -2,9 +2,12 @@ package io.revtree.internal.tree.walk;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.UnknownFieldSet;
 import io.revtree.ConfigPath;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.key.Key;
+import io.revtree.internal.proto.rewrite.MappingKinds;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
 import io.revtree.internal.proto.rewrite.Rewriter;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,19 @@ public final class ForwardConversion {
     private static final int EDITS_HELD_MAX = 4_096;
 
     private static final int EDIT_BYTES = 200;
+
+    /** A value under a number that protobuf reserves. A node with it equals no stored one. */
+    private static final ByteString MARK =
+            UnknownFieldSet.newBuilder().mergeVarintField(19_000, 1).build().toByteString();
+
+    private enum Purpose {
+        /** The results are read or stored. */
+        VALUES,
+        /** The same, and {@link Unset} fields are reported. */
+        MIGRATION,
+        /** The results are only compared, and a node that loses a value is marked. */
+        COMPARISON
+    }
 
     /** The fate of one value of a node. */
     public sealed interface Effect {
@@ -57,11 +74,15 @@ public final class ForwardConversion {
     /** A value that a rewrite has converted, or has left out because it does not fit. */
     public record Rewritten(LazyPath place, Rewriter.Value value) implements Effect {}
 
+    /** An unset field whose step maps a value to the default, so that the two become equal. */
+    public record Unset(LazyPath place, Rewriter.Value value) implements Effect {}
+
     /** The newest type of some nodes, and the rewrites that lead to it. */
     record Target(NodeType type, Rewriter rewriter) {}
 
     final Target root;
     private final RemovedValues removed;
+    private final Purpose purpose;
     private final Runnable visited;
 
     /**
@@ -69,31 +90,45 @@ public final class ForwardConversion {
      * @param era that of the states
      */
     public ForwardConversion(TreeSchema target, int era) {
-        this(
-                new Target(
-                        target.root(),
-                        Rewriter.of(target.migrations().rewrites().stream()
-                                .skip(era)
-                                .toList())),
-                target.removedValues(),
-                () -> {});
+        this(rootOf(target, era, UnaryOperator.identity()), target.removedValues(), Purpose.VALUES, () -> {});
     }
 
-    private ForwardConversion(Target root, RemovedValues removed, Runnable visited) {
+    private ForwardConversion(Target root, RemovedValues removed, Purpose purpose, Runnable visited) {
         this.root = root;
         this.removed = removed;
+        this.purpose = purpose;
         this.visited = visited;
     }
 
-    /** Returns the conversion by the rewrites alone, which leaves the values of removed fields as unknown ones. */
-    public static ForwardConversion keepingRemoved(TreeSchema target, int era) {
-        return new ForwardConversion(
-                new ForwardConversion(target, era).root, new RemovedValues(target.types, List.of()), () -> {});
+    private static Target rootOf(TreeSchema target, int era, UnaryOperator<Rewrite> part) {
+        return new Target(
+                target.root(),
+                Rewriter.of(target.migrations().rewrites().stream()
+                        .skip(era)
+                        .map(part)
+                        .toList()));
     }
 
-    /** Returns this conversion with an action that runs for each node that is read. */
-    public ForwardConversion counting(Runnable action) {
-        return new ForwardConversion(root, removed, action);
+    /**
+     * Returns the conversion of a state that a device has. It changes only types, places and spellings. The values of removed fields stay as
+     * unknown ones, and a replaced value stays if the new type has it.
+     */
+    public static ForwardConversion ofDevices(TreeSchema target, int era) {
+        return new ForwardConversion(
+                rootOf(target, era, MappingKinds::onlySpellings),
+                new RemovedValues(target.types, List.of()),
+                Purpose.VALUES,
+                () -> {});
+    }
+
+    /** Returns this conversion for results that are only compared. A node whose value does not fit differs from one without that value. */
+    public ForwardConversion forComparison() {
+        return new ForwardConversion(root, removed, Purpose.COMPARISON, visited);
+    }
+
+    /** Returns this conversion for the migration itself, with an action that runs for each node that is read. */
+    public ForwardConversion forMigration(Runnable action) {
+        return new ForwardConversion(root, removed, Purpose.MIGRATION, action);
     }
 
     /**
@@ -184,7 +219,18 @@ public final class ForwardConversion {
 
     /** @param isOwn whether the message has no children, and gets the canonical form */
     private byte[] converted(LazyPath place, Target target, byte[] message, boolean isOwn, Consumer<Effect> effects) {
-        byte[] rewritten = target.rewriter.convert(message, value -> effects.accept(new Rewritten(place, value)));
+        List<Rewriter.Value> met = new ArrayList<>(0);
+        byte[] rewritten = target.rewriter.convert(message, met::add);
+        for (Rewriter.Value value : met) {
+            if (!value.old().isEmpty()) {
+                effects.accept(new Rewritten(place, value));
+            } else if (purpose == Purpose.MIGRATION) {
+                effects.accept(new Unset(place, value));
+            }
+        }
+        if (purpose == Purpose.COMPARISON && met.stream().anyMatch(value -> value.problem() != null)) {
+            rewritten = ByteString.copyFrom(rewritten).concat(MARK).toByteArray();
+        }
         List<RemovedValues.Value> values = new ArrayList<>(0);
         byte[] rest = removed.without(target.type.descriptor(), rewritten, values);
         values.forEach(value -> effects.accept(new Loss(place, value, 1)));

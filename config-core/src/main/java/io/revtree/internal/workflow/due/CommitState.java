@@ -176,14 +176,14 @@ public final class CommitState {
     }
 
     /**
-     * Returns a {@link #content} of a target from an era as the rewrites since have converted it. It keeps the values of removed fields,
+     * Returns a {@link #content} of a target from an era as the rewrites since have converted it. It keeps removed and replaced values,
      * which the device still has. It is empty for a later era, as after a reset of the branch.
      */
     public ByteString rewritten(String target, ByteString copy, int era) {
         if (era >= era() || copy.isEmpty()) {
             return era == era() ? copy : ByteString.EMPTY;
         }
-        ForwardConversion conversion = ForwardConversion.keepingRemoved(schema(), era);
+        ForwardConversion conversion = ForwardConversion.ofDevices(schema(), era);
         return ByteString.copyFrom(conversion.message(
                 tree.context().rootType(), ConfigPath.parse(target), copy.toByteArray(), effect -> {}));
     }
@@ -199,10 +199,17 @@ public final class CommitState {
 
     /** Returns the state of an {@link #ancestor} at a path and below it, converted as in {@link #rewritten}. */
     public CommitState rewritten(CommitState older, ConfigPath path) {
-        if (older.era() >= era()) {
-            return older;
-        }
-        ForwardConversion conversion = ForwardConversion.keepingRemoved(schema(), older.era());
+        return older.era() >= era()
+                ? older
+                : convertedBy(ForwardConversion.ofDevices(schema(), older.era()), older, path);
+    }
+
+    /** Returns the same for the whole state of an earlier era, of which only digests are taken. */
+    CommitState rewrittenForDigests(CommitState older) {
+        return convertedBy(ForwardConversion.ofDevices(schema(), older.era()).forComparison(), older, ConfigPath.ROOT);
+    }
+
+    private CommitState convertedBy(ForwardConversion conversion, CommitState older, ConfigPath path) {
         Tree like = tree.across(repository.storedContext(commit.schema()));
         return new CommitState(
                 repository, commit, conversion.at(older.tree.across(like.context()), path, like, effect -> {}), birth);

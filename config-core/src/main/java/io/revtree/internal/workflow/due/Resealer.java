@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Carries results across a rekeying, the marking of a secret, or the rewrite of a migration. Such a commit changes bytes and no value, so
- * it makes no target due, and the records must not keep what it replaced. Not thread-safe.
+ * Carries results across a rekeying, the marking of a secret, or the rewrite of a migration. Other bytes for the same values make
+ * no target due, and the records must not keep the old ones. Not thread-safe.
  */
 public final class Resealer {
 

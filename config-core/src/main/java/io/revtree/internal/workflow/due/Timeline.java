@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.due;
 
-import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.commit.graph.CommitObject;
@@ -104,7 +103,7 @@ public final class Timeline {
                     .filter(step ->
                             step != null && step.before().era() < step.after().era())
                     .forEach(step ->
-                            steps.add(new Step(step.before(), step.after().rewritten(step.before(), ConfigPath.ROOT))));
+                            steps.add(new Step(step.before(), step.after().rewrittenForDigests(step.before()))));
             steps.sort(Comparator.comparingLong(Step::sequence));
             return steps;
         });

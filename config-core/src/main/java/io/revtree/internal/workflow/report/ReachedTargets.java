@@ -53,7 +53,8 @@ public final class ReachedTargets {
         Tree from = isUpgrade ? to : before.tree.across(to.context());
         int era = repository.schemas().eraOf(before.schema);
         if (era < repository.schemas().eraOf(after.schema)) {
-            from = ForwardConversion.keepingRemoved(repository.schemas().read(after.schema), era)
+            from = ForwardConversion.ofDevices(repository.schemas().read(after.schema), era)
+                    .forComparison()
                     .at(from, ConfigPath.ROOT, to, effect -> {});
         }
         this.step = new Step(new CommitState(repository, commit, from, 0), new CommitState(repository, commit, to, 0));
