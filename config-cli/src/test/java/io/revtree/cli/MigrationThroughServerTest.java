@@ -165,4 +165,35 @@ class MigrationThroughServerTest {
     private static String[] words(String command, Object... values) {
         return command.replace(' ', '\n').formatted(values).split("\n");
     }
+
+    @Test
+    void aNamedMigrationRunsOnceHoweverOftenItIsProposed() throws IOException {
+        CommandLineRun local = new CommandLineRun(folder);
+        Path schema = local.file("net.proto", OLDER);
+        done(local, "init --root net.Root --child net.Root.devs=id --schema %s", schema);
+        done(local, "import %s", local.file("all.yaml", DEVICES));
+        String migrate = "migrate --schema %s --name shift --map Dev.vlan:10=20 --map Dev.vlan:20=30";
+
+        try (ServedStore served = new ServedStore(local, local.file("access.yaml", ACCESS))) {
+            CommandLineRun anna = served.shell("anna", Role.ADMIN);
+            CommandLineRun ben = served.shell("ben", Role.ADMIN);
+            assertThat(done(anna, migrate + " --propose", schema).err()).contains("release 0.4");
+            assertThat(done(anna, migrate + " --propose", schema).err()).doesNotContain("has the migration");
+            done(ben, migrate + " --propose", schema);
+            assertThat(done(ben, "proposals 1").out()).contains("+ migration shift");
+            approve(ben, 1);
+            done(anna, "land 1");
+            approve(anna, 2);
+            done(anna, "land 2");
+
+            assertThat(done(anna, migrate, schema).err()).contains("has the migration shift already");
+            assertThat(done(anna, migrate + " --propose", schema).err()).contains("has the migration shift already");
+            assertThat(done(anna, "get /devs/a --field vlan").out()).isEqualToIgnoringWhitespace("20");
+
+            done(anna, "migrate --schema %s --name empty --propose", schema);
+            approve(ben, 3);
+            done(anna, "land 3");
+            assertThat(done(anna, "show main").out()).contains("+ migration empty");
+        }
+    }
 }

@@ -6,6 +6,7 @@ import static io.revtree.simulation.Installation.PUSH;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.Commit;
 import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.status.Reconcilers;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
@@ -31,6 +33,7 @@ final class AdminCommands {
     private final ServedHistory history;
     private final CheckedCalls calls;
     private final Set<String> withOwnSchema = new HashSet<>();
+    private final List<Migration> namedOnMain = new ArrayList<>();
     private boolean hasPrunedSchemaChange;
 
     AdminCommands(Installation product, AddressedDevices devices, ServedHistory history, CheckedCalls calls) {
@@ -91,8 +94,11 @@ final class AdminCommands {
         String field = step.choose("field", renumbers ? List.of("ip", "vlan", "note", "prof") : left);
         Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
         boolean pauses = step.chance("pause", 80) && reconcilers.status(PUSH).paused() == null;
+        boolean isNamed = step.chance("named", 60);
+        String name = "v" + step.number();
         String command = "revtree migrate --schema "
                 + (renumbers ? "renumbered-" + field + ".proto" : "new.proto --drop Dev." + field)
+                + (isNamed ? " --name " + name : "")
                 + CheckedCalls.flags(branch, null);
         log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
         Values before = product.plain(branch);
@@ -101,16 +107,21 @@ final class AdminCommands {
         }
         try {
             Schema stored = product.root().at(branch).schema();
-            product.migrate(
-                    branch,
-                    renumbers
-                            ? Migration.to(changed(
-                                    stored,
-                                    field,
-                                    (dev, index) ->
-                                            dev.getFieldBuilder(index).setNumber(RENUMBERED_FROM + step.number())))
-                            : Migration.to(changed(stored, field, DescriptorProto.Builder::removeField))
-                                    .drop("Dev." + field));
+            Migration migration = renumbers
+                    ? Migration.to(changed(
+                            stored,
+                            field,
+                            (dev, index) -> dev.getFieldBuilder(index).setNumber(RENUMBERED_FROM + step.number())))
+                    : Migration.to(changed(stored, field, DescriptorProto.Builder::removeField))
+                            .drop("Dev." + field);
+            if (isNamed) {
+                product.startWith(branch, migration.named(name));
+                if (branch.equals(MAIN)) {
+                    namedOnMain.add(migration.named(name));
+                }
+            } else {
+                product.migrate(branch, migration);
+            }
         } finally {
             if (pauses) {
                 reconcilers.resume(PUSH);
@@ -123,6 +134,14 @@ final class AdminCommands {
                         (cell, value) -> !renumbers && cell.field().equals(field) ? "" : value)))
                 .check(before, product.plain(branch));
         history.migrated();
+    }
+
+    /** Restarts each program that has migrated the main branch. A lost name shows as a commit or a refusal. */
+    void restartEarlierPrograms() {
+        Commit head = product.root().findBranch(MAIN);
+        namedOnMain.forEach(migration -> product.startWith(MAIN, migration));
+        Commit after = product.root().findBranch(MAIN);
+        Promise.MIGRATIONS_RUN_ONCE.check(Objects.equals(head, after), "a restart has made", after);
     }
 
     private static Schema changed(Schema schema, String field, ObjIntConsumer<DescriptorProto.Builder> change) {

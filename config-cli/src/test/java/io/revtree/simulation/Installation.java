@@ -235,6 +235,16 @@ final class Installation implements AutoCloseable {
         }
     }
 
+    /** Starts and stops a program that has a named migration. */
+    void startWith(String branch, Migration migration) {
+        ConfigRoot.builder(store)
+                .clock(clock)
+                .branch(branch)
+                .migration(migration)
+                .load()
+                .close();
+    }
+
     void rekey() {
         keyring = keyring.withNewKey();
         changeSchema(MAIN, schema -> schema.toBuilder().sealWith(keyring.publicKey()));

@@ -244,6 +244,7 @@ final class ProductRun {
             restUntilNextStep();
             history.check();
         }
+        admin.restartEarlierPrograms();
         admin.setUnmarkedSecretsAgain();
         devices.connectAll();
         devices.acceptAll();

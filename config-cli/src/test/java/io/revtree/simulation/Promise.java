@@ -23,6 +23,8 @@ enum Promise {
     CONFIRMED_IS_TRUE,
     /** A receiver hears once of each commit, proposal and rollback that the store still has. */
     EVENTS_ARRIVE,
+    /** A named migration never runs again on its branch. */
+    MIGRATIONS_RUN_ONCE,
     /** No secret is stored plain, or delivered sealed. */
     SECRETS_ARE_KEPT,
     /** No team learns or changes the values of the other one. */

@@ -110,6 +110,7 @@ class SchemaWritesTest {
             assertThatThrownBy(() -> change(client, request)).hasMessageContaining("revtree migrate");
 
             request.setMigration(MigrationSteps.newBuilder()
+                    .setName("v2")
                     .addDrops("Device.model")
                     .addMaps(ValueMapping.newBuilder()
                             .setField("Device.vlan")
@@ -120,6 +121,9 @@ class SchemaWritesTest {
                     change(client, request.setExpect(dry.getResult().getChangeId()));
 
             assertThat(done.getResult().getOutcome()).isEqualTo("COMMITTED");
+            assertThat(dry.getWarningsList()).anyMatch(warning -> warning.contains("named migrations"));
+            assertThat(change(client, request.clearExpect()).getResult().getOutcome())
+                    .isEqualTo("UNCHANGED");
             assertThat(done.getConvertedMap()).containsKey("access.Device.vlan").isEqualTo(dry.getConvertedMap());
             assertThat(network.get("/v1/tree/devices/olt-01").body()).contains("\"voice\"");
         }

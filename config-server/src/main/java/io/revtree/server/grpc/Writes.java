@@ -128,7 +128,8 @@ final class Writes {
                         .toList(),
                 steps.getMapsList().stream()
                         .map(map -> new SchemaWrite.ValueMapping(map.getField(), map.getFrom(), map.getTo()))
-                        .toList());
+                        .toList(),
+                optional(steps.getName()));
     }
 
     private static Folder folder(ApplyRequest request, TreeState head) {

@@ -76,7 +76,8 @@ final class SchemaWriteResource {
     }
 
     private static MigrationSteps steps(JsonPart migration) {
-        migration.refuseOthers("drops", "moves", "maps");
+        migration.refuseOthers("drops", "moves", "maps", "name");
+        JsonPart name = migration.member("name");
         return new MigrationSteps(
                 list(migration, "drops", JsonPart::text),
                 list(migration, "moves", move -> {
@@ -90,7 +91,8 @@ final class SchemaWriteResource {
                             map.required("field").text(),
                             map.required("from").scalar(),
                             map.required("to").scalar());
-                }));
+                }),
+                name == null ? null : name.text());
     }
 
     private static <T> List<T> list(JsonPart object, String name, Function<JsonPart, T> item) {

@@ -19,8 +19,13 @@ public record SchemaWrite(Schema schema, @Nullable MigrationSteps migration) {
      * The steps of a migration that do not follow from the two schemas. They name fields as the stored schema does.
      *
      * @param drops the removed fields whose values may be lost
+     * @param name the name by which the migration runs once; null for none
      */
-    public record MigrationSteps(List<String> drops, List<FieldMove> moves, List<ValueMapping> maps) {}
+    public record MigrationSteps(
+            List<String> drops,
+            List<FieldMove> moves,
+            List<ValueMapping> maps,
+            @Nullable String name) {}
 
     /** Another place in the same node for the values of a field. */
     public record FieldMove(String field, String to) {}

@@ -51,6 +51,7 @@ final class SchemaCommit {
     private Schema result;
     private Map<String, Long> converted = Map.of();
     private Map<String, Long> dropped = Map.of();
+    private List<String> warnings = List.of();
     private @Nullable String refusal;
 
     SchemaCommit(ConfigRoot root, Schema stored, SchemaWrite write, WriteOptions request, LongConsumer progress) {
@@ -83,6 +84,7 @@ final class SchemaCommit {
         }
         PreparedMigration prepared = target.prepareMigration(migration(steps), progress);
         result = prepared.schema();
+        warnings = prepared.warnings();
         // A migration has no changes of nodes, and a search for them would convert the tree again.
         Outcome outcome = migrate(prepared, commit -> end.apply(commit, options.showing(0)));
         return outcome.kind() == Outcome.Kind.UNCHANGED
@@ -101,7 +103,8 @@ final class SchemaCommit {
         for (ValueMapping map : steps.maps()) {
             migration = migration.map(map.field(), map.from(), map.to());
         }
-        return migration;
+        String name = steps.name();
+        return name == null ? migration : migration.named(name);
     }
 
     /** A dry run returns its refusal, since the steps and the counts help to decide on the remedy. */
@@ -129,7 +132,7 @@ final class SchemaCommit {
     SchemaOutcome reporting(Outcome outcome) {
         Commit commit = outcome.commit();
         List<RememberedFolder> folders = commit == null || outcome.proposal() != null ? List.of() : folders(commit);
-        return new SchemaOutcome(outcome, result, new SchemaReport(converted, dropped, refusal, folders));
+        return new SchemaOutcome(outcome, result, new SchemaReport(converted, dropped, refusal, folders, warnings));
     }
 
     /** Returns the folders of the tree; none if they are unreadable, so that the commit does not appear to fail. */

@@ -9,6 +9,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.service.Outcome;
 import io.revtree.service.SchemaOutcome;
 import io.revtree.service.SchemaReport.RememberedFolder;
 import io.revtree.service.TreeHead;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  revtree migrate --schema network.proto --dry-run",
-            "  revtree migrate --schema network.proto --drop Device.legacy",
+            "  revtree migrate --schema network.proto --drop Device.legacy --name v2",
             "  revtree migrate --schema network.proto --move Device.asn=bgp.asn --map Device.mode:trunk=MODE_TRUNK",
             "  revtree migrate --schema network.proto --root access.v2.Network --propose"
         })
@@ -56,6 +57,13 @@ public final class MigrateCommand extends ServiceCommand {
             paramLabel = "MESSAGE",
             description = "The root's message with its package, if that has another name.")
     private @Nullable String root;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description =
+                    "Run once: record this name, and do nothing on a branch that has it. Each removed field then needs --drop.")
+    private @Nullable String name;
 
     @Option(
             names = "--drop",
@@ -90,7 +98,8 @@ public final class MigrateCommand extends ServiceCommand {
         MigrationSteps steps = new MigrationSteps(
                 drops,
                 moves.stream().map(this::move).toList(),
-                maps.stream().map(this::mapping).toList());
+                maps.stream().map(this::mapping).toList(),
+                name);
         try (TreeConnection tree = openToCommit(change.author, change.keyFile, change.isDryRun)) {
             Schema stored = tree.head().schema();
             Schema newer = change.compile(stored, files, root, terminal(), doubt -> {
@@ -140,7 +149,13 @@ public final class MigrateCommand extends ServiceCommand {
         changed.report().dropped().forEach((field, count) -> out.line(counted(field, count) + " dropped"));
         out.flush();
         change.secrets.noteSensitiveFields(changed.schema(), this::note);
-        if (Bridge.hasMigrations(changed.schema()) && !Bridge.hasMigrations(head.schema())) {
+        changed.report().warnings().forEach(this::note);
+        if (name != null
+                && changed.outcome().kind() == Outcome.Kind.UNCHANGED
+                && changed.outcome().proposal() == null) {
+            note("the branch has the migration " + name + " already");
+        }
+        if (name == null && Bridge.hasMigrations(changed.schema()) && !Bridge.hasMigrations(head.schema())) {
             note(
                     "programs of release 0.3 and earlier cannot read a schema with migrations; any that still runs fails on this"
                             + " branch from this commit on, and commits nothing");
