@@ -183,8 +183,7 @@ class MigrationThroughServerTest {
             assertThat(done(ben, "proposals 1").out()).contains("+ migration shift");
             approve(ben, 1);
             done(anna, "land 1");
-            approve(anna, 2);
-            done(anna, "land 2");
+            assertThat(anna.run("land", "2").err()).contains("has all changes");
 
             assertThat(done(anna, migrate, schema).err()).contains("has the migration shift already");
             assertThat(done(anna, migrate + " --propose", schema).err()).contains("has the migration shift already");
