@@ -380,7 +380,7 @@ public class ConfigBranch extends TreeEditor {
      * {@code validate.proto}.
      *
      * @param message the message of the commit, at most 64 KiB of UTF-8
-     * @return the new commit, or the head if the branch has the name already, or nothing changes
+     * @return the new commit, or the head if the schema is stored already
      * @throws SchemaMismatchException if the new schema contradicts the stored one, lacks something that it has, or needs
      *     a newer format version than the tree has
      */
@@ -414,7 +414,7 @@ public class ConfigBranch extends TreeEditor {
      * mappings again. The {@linkplain PreparedMigration#warnings warnings} are logged.
      *
      * @param migration the new schema, and the instructions for its fields
-     * @return the new commit, or the head if the schema is stored already
+     * @return the new commit, or the head if the branch has the name already, or nothing changes
      * @throws SchemaMismatchException if a removed field has values and is not dropped, if the new schema changes a key or a
      *     secret, or if the tree has format version 1
      * @throws DeadlineException if a commit of this branch is not confirmed

@@ -118,8 +118,12 @@ public final class Migration {
         return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 
-    @Nullable
-    String name() {
+    /**
+     * Returns the name by which this migration runs once.
+     *
+     * @return the name; null if it has none
+     */
+    public @Nullable String name() {
         return name;
     }
 

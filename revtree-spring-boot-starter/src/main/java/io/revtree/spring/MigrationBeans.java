@@ -29,6 +29,12 @@ final class MigrationBeans implements ConfigRootCustomizer, SmartInitializingSin
     public void customize(ConfigRoot.Builder builder) {
         isApplied = true;
         migrations.orderedStream().forEach(migration -> {
+            if (migration.name() == null) {
+                LOG.warn(
+                        "the starter does not run the bean {}, because this migration has no name; add .named(NAME), unless the application runs it itself",
+                        nameOf(migration));
+                return;
+            }
             try {
                 builder.migration(migration);
             } catch (IllegalArgumentException e) {

@@ -143,11 +143,32 @@ class MigrationBeansTest {
     }
 
     @Test
-    void aMigrationWithoutANameIsRefused() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void aMigrationWithoutANameIsLeftToTheApplication(CapturedOutput log) {
+        runFirstRelease("two");
+
+        startsWith(
+                secondRelease(false)
+                        .withBean(
+                                "unnamed",
+                                Migration.class,
+                                () -> Migration.to(PRESENT).map("Shop.tills", "2", "3")),
+                2,
+                2);
+
+        assertThat(log.getAll()).contains("does not run the bean unnamed", ".named(");
+    }
+
+    @Test
+    void twoMigrationsWithOneNameAreRefused() {
         failsWith(
-                application.withBean("forgotten", Migration.class, () -> Migration.to(PRESENT)),
-                "the bean forgotten",
-                ".named(");
+                secondRelease(false)
+                        .withBean(
+                                "copy",
+                                Migration.class,
+                                () -> Migration.to(PRESENT).named("tills-as-number")),
+                "the bean copy",
+                "give each its own");
     }
 
     @Test
