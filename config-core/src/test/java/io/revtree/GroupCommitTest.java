@@ -4,11 +4,13 @@ import static io.revtree.sample.HealthStatus.State.DYING;
 import static io.revtree.sample.HealthStatus.State.OVERLOADED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.revtree.sample.Adapter;
 import io.revtree.sample.HealthStatus;
 import io.revtree.sample.Voltha;
 import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
@@ -18,6 +20,7 @@ import io.revtree.store.tck.FaultyStore.Fault;
 import io.revtree.store.tck.ForwardingStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -377,6 +380,29 @@ class GroupCommitTest {
         after.result();
         assertThat(root.keys("/adapters")).containsExactly("after", "before", "first");
         assertThat(root.log().count()).isEqualTo(4);
+    }
+
+    @Test
+    void anInterruptThatFailsAReadOfTheDraftWithdrawsTheCommit() throws Exception {
+        add("first");
+        Thread test = Thread.currentThread();
+        KvStore interruptible = new ForwardingStore(store) {
+            @Override
+            public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
+                if (test.isInterrupted()) {
+                    throw new StoreUnavailableException("the socket was closed by an interrupt");
+                }
+                return super.readBlobs(ids);
+            }
+        };
+        try (ConfigRoot cold = ConfigRoot.load(interruptible)) {
+            test.interrupt();
+            Throwable fault = catchThrowable(() -> cold.remove("/adapters/first"));
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(fault).isInstanceOf(CommitWithdrawnException.class);
+            assertThat(cold.refresh().count("/adapters")).isOne();
+        }
     }
 
     @Test

@@ -98,6 +98,9 @@ final class Drafter {
             try {
                 return draft(base, pending.info, pending.attempt.onto(base));
             } catch (StoreUnavailableException e) {
+                if (Thread.currentThread().isInterrupted()) { // a store need not serve such a thread
+                    throw pending.withdrawn(branch, "was interrupted");
+                }
                 unavailable = e;
             } catch (RuntimeException refusal) { // functions of the user throw what they like
                 return Draft.refused(base, refusal);

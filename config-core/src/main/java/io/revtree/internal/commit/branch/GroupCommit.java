@@ -1,6 +1,5 @@
 package io.revtree.internal.commit.branch;
 
-import io.revtree.CommitWithdrawnException;
 import io.revtree.ContentionException;
 import io.revtree.UnknownCommitException;
 import io.revtree.internal.check.gate.CommitInfo;
@@ -243,12 +242,11 @@ final class GroupCommit {
         }
         if (late || pending.interrupted) {
             withdraw(pending);
-            pending.fail(new CommitWithdrawnException("transaction " + pending.info.transaction() + " on branch '"
-                    + branch + "' was withdrawn because its thread "
-                    + (pending.interrupted
+            pending.fail(pending.withdrawn(
+                    branch,
+                    pending.interrupted
                             ? "was interrupted"
-                            : "had waited for " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms")
-                    + "; nothing was committed"));
+                            : "had waited for " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms"));
         }
     }
 

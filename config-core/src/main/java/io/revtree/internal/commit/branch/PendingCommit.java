@@ -1,5 +1,6 @@
 package io.revtree.internal.commit.branch;
 
+import io.revtree.CommitWithdrawnException;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.util.thread.SystemCalls;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -112,6 +113,12 @@ final class PendingCommit {
     void fail(Throwable because) {
         fault = because;
         state = State.DONE;
+    }
+
+    /** Returns the exception for a withdrawal, given what happened to the thread. */
+    CommitWithdrawnException withdrawn(String branch, String reason) {
+        return new CommitWithdrawnException("transaction " + info.transaction() + " on branch '" + branch
+                + "' was withdrawn because its thread " + reason + "; nothing was committed");
     }
 
     /** Returns the exception that the commit ended with, or null. */
