@@ -2,13 +2,20 @@ package io.revtree.store.redis;
 
 import io.revtree.store.StoreException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Check of a server's configuration, which refuses a server that cannot keep a tree as the URL demands. */
 final class ConfigurationCheck {
 
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.settings");
+
     private final RedisSettings settings;
     private final RedisFaults faults;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private volatile boolean lacksAppendOnlyFile;
 
     ConfigurationCheck(RedisSettings settings, RedisFaults faults) {
         this.settings = settings;
@@ -22,7 +29,7 @@ final class ConfigurationCheck {
      */
     void check(NodeClient client) {
         try (CommandChannel channel = client.openChannel()) {
-            checkEviction(channel);
+            checkSettings(channel);
             AckRequirement ack = settings.ack();
             if (ack != null
                     && channel.send(List.of(ack.probe()), settings.requestTimeout())
@@ -39,11 +46,25 @@ final class ConfigurationCheck {
         }
     }
 
-    private void checkEviction(CommandChannel channel) {
+    /** Warns once if the server that was checked last would lose a write in a crash. Readers have nothing to lose. */
+    void beforeWrite(NodeClient client) {
+        if (lacksAppendOnlyFile && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "Redis at {} has no append-only file, so a crash loses all commits since its last snapshot;"
+                            + " run CONFIG SET appendonly yes, CONFIG SET appendfsync always, and CONFIG REWRITE",
+                    client.server());
+        }
+    }
+
+    private void checkSettings(CommandChannel channel) {
         String server = channel.client().server();
         List<@Nullable Object> replies = channel.send(
-                List.of(Command.of("CONFIG", "GET", "maxmemory-policy"), Command.of("INFO", "memory")),
+                List.of(
+                        Command.of("CONFIG", "GET", "maxmemory-policy"),
+                        Command.of("INFO", "memory"),
+                        Command.of("INFO", "persistence")),
                 settings.requestTimeout());
+        lacksAppendOnlyFile = Command.text(replies.get(2)).contains("aof_enabled:0");
         String policy = replies.get(0) instanceof List<?> setting && setting.size() == 2
                 ? Command.text(setting.get(1))
                 : policyIn(Command.text(replies.get(1)));
