@@ -69,7 +69,7 @@ final class ErrorReporter {
             return usage(usage, message) + " (see: " + command + " --help)";
         }
         if (fault instanceof NoTreeException) {
-            return "the store holds no tree; create one with revtree init";
+            return message + " with revtree init";
         }
         if (fault instanceof OutOfMemoryError) {
             return "out of memory; give the JVM more (REVTREE_JAVA_OPTS=-Xmx4g), or work on smaller parts";

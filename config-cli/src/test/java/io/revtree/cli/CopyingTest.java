@@ -90,6 +90,15 @@ class CopyingTest {
     }
 
     @Test
+    void aBackupOfAStoreWithoutATreeLeavesNoFolder() {
+        Path backup = folder.resolve("backup");
+        new CommandLineRun(folder)
+                .run("backup", backup.toString(), "--store", "memory:")
+                .fails(1, "holds no tree; check its URL, or create the tree with revtree init");
+        assertThat(backup).doesNotExist();
+    }
+
+    @Test
     void aNameWithAColonIsNotTakenForAUrl() {
         assertThat(List.of("backup-2026-01-31T12:00:00", "at:noon", "C:\\backup", "./redis:x", "redis"))
                 .noneMatch(StoreUrls::isUrl);

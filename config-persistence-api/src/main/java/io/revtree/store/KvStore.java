@@ -214,4 +214,14 @@ public interface KvStore extends AutoCloseable {
      * @return ends the registration
      */
     Registration watchRefs(String prefix, Consumer<String> hint);
+
+    /**
+     * Returns details for the error that this store holds no tree, such as the names of other trees in its database. They
+     * help people to find a mistake in a URL.
+     *
+     * @return a phrase without secrets; by default empty
+     */
+    default String describeMissingTree() {
+        return "";
+    }
 }

@@ -55,7 +55,7 @@ public final class CopyCommand extends Subcommand {
     /** Copies a tree and prints what was copied. */
     static void copy(String from, String to, Terminal terminal, Output out) {
         try (KvStore source = KvStores.open(from);
-                KvStore target = KvStores.open(to)) {
+                KvStore target = openTarget(to, source)) {
             CopyProgress copied = ConfigRoot.copy(
                     source,
                     target,
@@ -72,6 +72,12 @@ public final class CopyCommand extends Subcommand {
             noteReconcilers(target, terminal);
             noteUnconfirmed(target, terminal);
         }
+    }
+
+    /** Opens the target if the source has a tree. Opening can create a folder, which would pass for a backup. */
+    private static KvStore openTarget(String url, KvStore source) {
+        int unused = ConfigRoot.formatVersion(source);
+        return KvStores.open(url);
     }
 
     private static void noteUnconfirmed(KvStore copy, Terminal terminal) {

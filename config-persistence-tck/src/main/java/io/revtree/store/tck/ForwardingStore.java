@@ -36,6 +36,11 @@ public abstract class ForwardingStore implements KvStore {
     }
 
     @Override
+    public String describeMissingTree() {
+        return store.describeMissingTree();
+    }
+
+    @Override
     public StoreLimits limits() {
         return store.limits();
     }

@@ -86,10 +86,21 @@ public final class MetaRef {
                 + " by an older release may have set the version back. Run revtree upgrade to mend it");
     }
 
+    /**
+     * Returns the exception for a store without a tree.
+     *
+     * @param role what the message calls the store
+     */
+    public static NoTreeException missingIn(KvStore store, String role) {
+        String details = store.describeMissingTree();
+        return new NoTreeException(role + " holds no tree" + (details.isEmpty() ? "" : " (" + details + ")")
+                + "; check its URL, or create the tree");
+    }
+
     private byte[] value() {
         byte[] value = store.readRef(StoreMeta.REF);
         if (value == null) {
-            throw new NoTreeException("the store holds no tree");
+            throw missingIn(store, "the store");
         }
         return value;
     }

@@ -54,6 +54,11 @@ final class ObservedStore implements KvStore {
     }
 
     @Override
+    public String describeMissingTree() {
+        return store.describeMissingTree();
+    }
+
+    @Override
     public StoreLimits limits() {
         return store.limits();
     }

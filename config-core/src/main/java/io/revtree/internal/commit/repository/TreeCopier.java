@@ -3,7 +3,6 @@ package io.revtree.internal.commit.repository;
 import io.revtree.ContentionException;
 import io.revtree.CopyProgress;
 import io.revtree.CorruptObjectException;
-import io.revtree.NoTreeException;
 import io.revtree.TreeExistsException;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
@@ -132,7 +131,7 @@ public final class TreeCopier {
     public CopyProgress run() {
         byte[] meta = from.readRef(StoreMeta.REF);
         if (meta == null) {
-            throw new NoTreeException("the store to copy from holds no tree");
+            throw MetaRef.missingIn(from, "the store to copy from");
         }
         StoreMeta source = StoreMeta.parse(new MetaRef(from).checked(meta));
         checkNoTree();

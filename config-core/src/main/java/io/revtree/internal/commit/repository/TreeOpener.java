@@ -104,7 +104,7 @@ public final class TreeOpener {
     public Repository load(@Nullable TreeSchema schema) {
         byte[] value = store.readRef(StoreMeta.REF);
         if (value == null) {
-            throw new NoTreeException("the store holds no tree; create one, or open it with an initial message");
+            throw MetaRef.missingIn(store, "the store");
         }
         return repository(existing(value), schema);
     }

@@ -156,6 +156,11 @@ public final class TreeStore implements KvStore {
     }
 
     @Override
+    public String describeMissingTree() {
+        return store.describeMissingTree();
+    }
+
+    @Override
     public StoreLimits limits() {
         return store.limits();
     }
