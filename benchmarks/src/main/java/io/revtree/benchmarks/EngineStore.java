@@ -51,6 +51,8 @@ final class EngineStore implements AutoCloseable {
         String url = template.replace(TREE, tree);
         KvStore store = KvStores.open(url);
         try {
+            // The raw client needs the tables, which the first write creates.
+            boolean unused = store.compareAndSetRef("absent", new byte[1], null);
             return new EngineStore(url, tree, RawStore.open(StoreUrl.parse(url), tree), store);
         } catch (RuntimeException e) {
             store.close();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Server;
@@ -63,9 +64,9 @@ class CassandraDatacentresIT {
         Servers started = Stand.start(Topology.CASSANDRA_TWO_DCS);
         servers = started;
         assumeTrue(started.nodes().size() == 2, "these are the user's own servers, which tests must not harm");
-        // The first opening creates the tables, which can use up the short timeout of a test.
+        // The first write creates the tables, which can use up the short timeout of a test.
         String patient = UrlOptions.with(started.url("tables"), "requestTimeout=2m");
-        KvStores.open(patient).close();
+        EmptyStore.setUp(patient);
     }
 
     @AfterAll
@@ -175,7 +176,7 @@ class CassandraDatacentresIT {
             });
             assertThatThrownBy(() -> store.readRef(REF)).isInstanceOf(StoreUnavailableException.class);
             assertThatThrownBy(() -> open(in(FIRST, url()))).isInstanceOf(StoreUnavailableException.class);
-            assertThatThrownBy(() -> open(UrlOptions.with(in(FIRST, url()), "serial=local")))
+            assertThatThrownBy(() -> EmptyStore.setUp(UrlOptions.with(in(FIRST, url()), "serial=local")))
                     .as("the first client, which chooses serial=local for all")
                     .isInstanceOf(StoreUnavailableException.class);
         } finally {
@@ -240,7 +241,7 @@ class CassandraDatacentresIT {
                 .isEqualTo(bytes("0"));
 
         String global = url();
-        open(in(FIRST, global));
+        EmptyStore.setUp(in(FIRST, global));
         assertThatThrownBy(() -> open(UrlOptions.with(in(SECOND, global), "serial=local")))
                 .hasMessageContaining("open it with serial=global");
     }
@@ -249,7 +250,7 @@ class CassandraDatacentresIT {
     @DisplayName("a new keyspace has the replicas in the URL, by datacentre or as a number for its own")
     void aNewKeyspaceHasReplicasAsTheUrlSays() {
         String both = inNewKeyspace(url());
-        open(in(FIRST, both));
+        EmptyStore.setUp(in(FIRST, both));
         assertThat(replication(both))
                 .containsEntry(FIRST, "1")
                 .containsEntry(SECOND, "1")
@@ -262,8 +263,8 @@ class CassandraDatacentresIT {
                 .as("a client in the other datacentre, which has no replica, can move the ref")
                 .isTrue();
 
-        assertThatThrownBy(() ->
-                        open(inNewKeyspace(UrlOptions.with(in(FIRST, url()), "replication=datacenter1:1,nowhere:1"))))
+        assertThatThrownBy(() -> EmptyStore.setUp(
+                        inNewKeyspace(UrlOptions.with(in(FIRST, url()), "replication=datacenter1:1,nowhere:1"))))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("nowhere")
                 .hasMessageContaining("check replication and the names of datacentres");
@@ -284,7 +285,7 @@ class CassandraDatacentresIT {
     @DisplayName("serial=local without replicas in that datacentre is refused with a remedy")
     void aDatacentreWithoutReplicasIsRefused() {
         String own = inNewKeyspace(UrlOptions.with(in(FIRST, url()), "replication=1"));
-        open(own);
+        EmptyStore.setUp(own);
         assertThatThrownBy(() -> open(UrlOptions.with(in(SECOND, own), "serial=local&tree=elsewhere")))
                 .isInstanceOf(StoreUnavailableException.class)
                 .hasMessageContaining("0 replicas are up and LOCAL_QUORUM needs 1")

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.fail;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.revtree.it.EmptyStore;
+import io.revtree.it.Together;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
@@ -28,15 +30,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -182,6 +179,7 @@ class CassandraIT {
     @Test
     @DisplayName("a clock that is further off than clockSkew is refused at opening, whether ahead or behind")
     void aClockThatIsTooFarOffIsRefused() {
+        EmptyStore.setUp(url);
         for (long off : new long[] {12, -12}) {
             assertThatThrownBy(() -> keep(SkewedStore.open(url, Duration.ofSeconds(off))))
                     .isInstanceOf(StoreUnavailableException.class)
@@ -214,9 +212,14 @@ class CassandraIT {
     }
 
     @Test
-    @DisplayName("the first client of a tree sets clockSkew for all")
+    @DisplayName("the first writer of a tree sets clockSkew for all")
     void theClockSkewIsAPropertyOfTheTree() {
-        open(UrlOptions.with(url, "clockSkew=3s")).close();
+        EmptyStore.setUp(UrlOptions.with(url, "tree=" + tree + "-other"));
+        KvStore reader = open(UrlOptions.with(url, "clockSkew=5s"));
+        assertThat(reader.listRefs("")).isEmpty();
+        EmptyStore.setUp(UrlOptions.with(url, "clockSkew=3s"));
+        assertThatThrownBy(() -> reader.listRefs("")).hasMessageContaining("clockSkew=3s");
+        assertThatThrownBy(() -> reader.writeBlobs(Map.of(A, bytes("a")))).hasMessageContaining("clockSkew=3s");
         open(url).close();
         assertThatThrownBy(() -> open(UrlOptions.with(url, "clockSkew=4s")))
                 .isInstanceOf(StoreException.class)
@@ -250,12 +253,25 @@ class CassandraIT {
     @Test
     @DisplayName("a tree of a newer format is refused")
     void aNewerFormatIsRefused() {
-        open(url).close();
+        EmptyStore.setUp(url);
         try (CqlSession plain = PlainSession.open(url)) {
             plain.execute(
                     "UPDATE " + Urls.keyspace(url) + ".revtree_trees SET format = 2 WHERE tree = ? IF EXISTS", tree);
         }
         assertThatThrownBy(() -> open(url)).hasMessageContaining("format 2").hasMessageContaining("newer");
+    }
+
+    @Test
+    void aReaderCreatesNoKeyspaceAndFindsThatOfALaterWriter() {
+        String keyspace = "read_" + UUID.randomUUID().toString().replace("-", "");
+        try (CqlSession plain = PlainSession.open(url)) {
+            EmptyStore.assertThatOnlyAWriteCreates(
+                    Urls.withKeyspace(url, keyspace),
+                    () -> plain.execute("SELECT * FROM system_schema.keyspaces WHERE keyspace_name = ?", keyspace)
+                                    .one()
+                            != null);
+            plain.execute("DROP KEYSPACE " + keyspace);
+        }
     }
 
     @Test
@@ -310,20 +326,11 @@ class CassandraIT {
                     .hasMessageContaining("no keyspace")
                     .hasMessageContaining("replication=");
             try {
-                ExecutorService threads = Executors.newFixedThreadPool(3);
-                try {
-                    List<Future<KvStore>> opening = new ArrayList<>();
-                    for (int i = 0; i < 3; i++) {
-                        opening.add(threads.submit(() -> open(UrlOptions.with(plainUrl, "create=true&replication=1"))));
-                    }
-                    for (int i = 0; i < 3; i++) {
-                        KvStore made = opening.get(i).get(2, TimeUnit.MINUTES);
-                        assertThat(made.publish(Map.of(A, bytes("x")), "heads/" + i, null, bytes("x")))
-                                .isTrue();
-                    }
-                } finally {
-                    threads.shutdownNow();
-                }
+                Together.forEach(
+                        List.of("heads/0", "heads/1", "heads/2"),
+                        ref -> assertThat(open(UrlOptions.with(plainUrl, "create=true&replication=1"))
+                                        .publish(Map.of(A, bytes("x")), ref, null, bytes("x")))
+                                .isTrue());
                 KvStore again = open(UrlOptions.with(plainUrl, "create=true"));
                 assertThat(again.listRefs("")).containsOnlyKeys("heads/0", "heads/1", "heads/2");
                 assertThat(open(plainUrl).readBlobs(List.of(A))).containsOnlyKeys(A);
@@ -406,6 +413,7 @@ class CassandraIT {
     @Test
     @DisplayName("a store on a session of the application works like others, and leaves the session open")
     void aStoreCanUseTheSessionOfTheApplication() {
+        EmptyStore.setUp(url);
         String options = "?tree=" + tree + "&create=true&pollInterval=20ms";
         StoreUrl hostless = StoreUrl.parse("cassandra:///" + Urls.keyspace(url) + options);
         try (CqlSession session = PlainSession.open(url)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.revtree.it.EmptyStore;
 import io.revtree.it.StoreWorkload;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
@@ -50,9 +51,9 @@ class CassandraNodesIT {
         Servers started = Stand.start(Topology.CASSANDRA_THREE);
         servers = started;
         assumeTrue(started.nodes().size() == 3, "these are the user's own servers, which tests must not harm");
-        // The first opening creates the tables, which can use up the short timeout of a test.
+        // The first write creates the tables, which can use up the short timeout of a test.
         String patient = UrlOptions.with(started.url("tables"), "requestTimeout=2m");
-        KvStores.open(patient).close();
+        EmptyStore.setUp(patient);
     }
 
     @AfterAll

@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
@@ -150,6 +151,7 @@ class CassandraRequestsIT {
         for (int i = 0; i < 100; i++) {
             blobs.put(BlobId.of(i, i, i, i), bytes("blob " + i));
         }
+        EmptyStore.setUp(url);
         try (KvStore store = KvStores.open(UrlOptions.with(url, "concurrency=7"))) {
             Thread writer = new Thread(() -> store.writeBlobs(blobs));
             HoldingThrottler.begin();

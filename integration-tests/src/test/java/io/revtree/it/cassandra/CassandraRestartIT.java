@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.StoreWorkload;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
@@ -37,7 +38,7 @@ class CassandraRestartIT {
         try (Servers servers = Stand.start(Topology.CASSANDRA)) {
             assumeTrue(servers.nodes().size() == 1, "this is the user's own server, which tests must not harm");
             String url = servers.url("restart");
-            KvStores.open(url).close();
+            EmptyStore.setUp(url);
             String own = Urls.withUser(url, "app:\\${file:" + password + "}");
             try (CqlSession admin = PlainSession.open(url)) {
                 admin.execute("CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'the-first-one'");

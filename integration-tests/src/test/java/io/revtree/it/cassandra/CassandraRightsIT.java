@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
@@ -68,7 +69,7 @@ class CassandraRightsIT {
     @Test
     @DisplayName("SELECT and MODIFY on the keyspace suffice once the tables exist")
     void selectAndModifySufficeForEverything() {
-        KvStores.open(admins).close();
+        EmptyStore.setUp(admins);
         grant("SELECT ON KEYSPACE " + name);
         grant("MODIFY ON KEYSPACE " + name);
         Set<String> heard = ConcurrentHashMap.newKeySet();
@@ -96,12 +97,12 @@ class CassandraRightsIT {
     @DisplayName("CREATE on the keyspace permits new tables, and CREATE on all keyspaces also a new keyspace")
     void createPermitsNewTables() {
         String making = UrlOptions.with(roles, "create=true&replication=1");
-        assertRefused(() -> KvStores.open(making), "CREATE");
+        assertRefused(() -> EmptyStore.setUp(making), "CREATE");
         admin.execute(
                 "CREATE KEYSPACE " + name + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
         grant("SELECT ON KEYSPACE " + name);
         grant("MODIFY ON KEYSPACE " + name);
-        assertRefused(() -> KvStores.open(making), "CREATE");
+        assertRefused(() -> EmptyStore.setUp(making), "CREATE");
         grant("CREATE ON KEYSPACE " + name);
         opens(making);
 
@@ -122,7 +123,7 @@ class CassandraRightsIT {
     @Test
     @DisplayName("a missing right is named with its place")
     void aMissingRightIsNamed() {
-        KvStores.open(admins).close();
+        EmptyStore.setUp(admins);
         assertRefused(() -> KvStores.open(roles), "SELECT");
         grant("SELECT ON KEYSPACE " + name);
         Eventually.holds("the role has the right to read", () -> {

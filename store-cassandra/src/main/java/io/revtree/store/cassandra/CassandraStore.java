@@ -65,8 +65,7 @@ final class CassandraStore implements KvStore {
     private final CassandraSettings settings;
     private final CassandraFaults faults;
     private final CassandraRequests requests;
-    private final Statements statements;
-    private final WriteClock clock;
+    private final TreeSetup setup;
     private final RefHints hints = new RefHints();
     private final CassandraRefWatch watch;
     private final RefLock refLock;
@@ -84,9 +83,7 @@ final class CassandraStore implements KvStore {
         this.faults = faults;
         requests =
                 new CassandraRequests(session, CassandraConnection.timeout(session, settings), settings.concurrency());
-        var skew = new Tables(session, requests, settings, faults).prepare();
-        this.clock = new WriteClock(session, requests, clock, skew, faults);
-        statements = new Statements(session, settings);
+        setup = new TreeSetup(session, requests, settings, faults, clock);
         watch = new CassandraRefWatch(settings.where(), settings.pollInterval(), hints, this::listRefTimes);
         refLock = RefLock.of(
                 session.getMetadata().getClusterName().orElse("") + "/" + settings.keyspace() + "/" + settings.tree());
@@ -110,12 +107,15 @@ final class CassandraStore implements KvStore {
 
     @Override
     public Map<BlobId, byte[]> readBlobs(Collection<BlobId> ids) {
-        checkOpen();
+        if (!reading(setup::hasTables)) {
+            return Map.of();
+        }
         Map<BlobId, byte[]> found = new HashMap<>(2 * ids.size());
         List<BlobId> all = List.copyOf(ids);
         for (int i = 0; i < all.size(); i += READ_BATCH) {
             List<BlobId> batch = all.subList(i, Math.min(all.size(), i + READ_BATCH));
-            reading(() -> requests.executeAll(batch, id -> statements.readBlob.bind(settings.tree(), bytes(id))))
+            reading(() -> requests.executeAll(
+                            batch, id -> setup.statements().readBlob.bind(settings.tree(), bytes(id))))
                     .forEach((id, answer) -> {
                         Row row = answer.one();
                         if (row != null) {
@@ -133,15 +133,20 @@ final class CassandraStore implements KvStore {
         if (blobs.isEmpty()) {
             return;
         }
-        long date = clock.micros();
+        setup.create();
+        long date = setup.clock().micros();
         Map<BlobId, AsyncResultSet> unused = writing(() -> requests.executeAll(
                 blobs.keySet(),
-                id -> statements.writeBlob.bind(settings.tree(), bytes(id), ByteBuffer.wrap(blobs.get(id)), date)));
+                id -> setup.statements()
+                        .writeBlob
+                        .bind(settings.tree(), bytes(id), ByteBuffer.wrap(blobs.get(id)), date)));
     }
 
     @Override
     public StoreMoment moment() {
-        return reading(clock::moment);
+        checkOpen();
+        setup.create();
+        return reading(setup.clock()::moment);
     }
 
     @Override
@@ -150,22 +155,25 @@ final class CassandraStore implements KvStore {
         if (ids.isEmpty() || before.value() <= 1) {
             return;
         }
-        if (before.value() > clock.micros()) {
+        setup.create();
+        if (before.value() > setup.clock().micros()) {
             // Replicas would hide all blobs that are written until that time.
             throw new IllegalArgumentException(
                     before + " lies ahead of the store's clock; use a moment that moment() has returned");
         }
         Map<BlobId, AsyncResultSet> unused = writing(() -> requests.executeAll(
-                ids, id -> statements.deleteBlob.bind(before.value() - 1, settings.tree(), bytes(id))));
+                ids, id -> setup.statements().deleteBlob.bind(before.value() - 1, settings.tree(), bytes(id))));
     }
 
     @Override
     public Stream<BlobId> scanBlobs() {
-        checkOpen();
+        if (!reading(setup::hasTables)) {
+            return Stream.empty();
+        }
         return StreamSupport.stream(
                 new CassandraBlobScan(
                         settings.tree(),
-                        range -> statements
+                        range -> setup.statements()
                                 .scanBlobs
                                 .bind()
                                 .setLong(0, range.above())
@@ -179,7 +187,11 @@ final class CassandraStore implements KvStore {
 
     @Override
     public byte @Nullable [] readRef(String name) {
-        BoundStatement statement = statements.readRef.bind(settings.tree(), Refs.checkName(name));
+        Refs.checkName(name);
+        if (!reading(setup::hasTables)) {
+            return null;
+        }
+        BoundStatement statement = setup.statements().readRef.bind(settings.tree(), name);
         Row row = reading(() -> readRefs(statement)).one();
         return row == null ? null : bytes(row.getByteBuffer(0));
     }
@@ -187,10 +199,13 @@ final class CassandraStore implements KvStore {
     @Override
     public Map<String, byte[]> listRefs(String prefix) {
         Refs.checkPrefix(prefix);
+        if (!reading(setup::hasTables)) {
+            return Map.of();
+        }
         String end = NamePrefix.end(prefix);
         BoundStatement statement = end == null
-                ? statements.listRefsFrom.bind(settings.tree(), prefix)
-                : statements.listRefsBetween.bind(settings.tree(), prefix, end);
+                ? setup.statements().listRefsFrom.bind(settings.tree(), prefix)
+                : setup.statements().listRefsBetween.bind(settings.tree(), prefix, end);
         return reading(() -> {
             Map<String, byte[]> found = new HashMap<>();
             forEachRow(
@@ -210,6 +225,7 @@ final class CassandraStore implements KvStore {
             return Refs.matches(readRef(name), expected);
         }
         checkOpen();
+        setup.create();
         AsyncResultSet answer;
         try {
             answer = moveRef(move(name, expected, next));
@@ -226,13 +242,17 @@ final class CassandraStore implements KvStore {
 
     private BoundStatement move(String name, byte @Nullable [] expected, byte @Nullable [] next) {
         if (expected == null) {
-            return statements.createRef.bind(
-                    settings.tree(), name, ByteBuffer.wrap(Objects.requireNonNull(next, "both cannot be absent")));
+            return setup.statements()
+                    .createRef
+                    .bind(
+                            settings.tree(),
+                            name,
+                            ByteBuffer.wrap(Objects.requireNonNull(next, "both cannot be absent")));
         }
         ByteBuffer expectedValue = ByteBuffer.wrap(expected);
         return next == null
-                ? statements.deleteRef.bind(settings.tree(), name, expectedValue)
-                : statements.moveRef.bind(ByteBuffer.wrap(next), settings.tree(), name, expectedValue);
+                ? setup.statements().deleteRef.bind(settings.tree(), name, expectedValue)
+                : setup.statements().moveRef.bind(ByteBuffer.wrap(next), settings.tree(), name, expectedValue);
     }
 
     @Override
@@ -244,10 +264,13 @@ final class CassandraStore implements KvStore {
     }
 
     private Map<String, Long> listRefTimes() {
+        if (!reading(setup::hasTables)) {
+            return Map.of();
+        }
         return reading(() -> {
             Map<String, Long> refs = new HashMap<>();
             forEachRow(
-                    statements.listRefTimes.bind(settings.tree()),
+                    setup.statements().listRefTimes.bind(settings.tree()),
                     requests::execute,
                     row -> refs.put(String.valueOf(row.getString(0)), row.getLong(1)));
             return refs;

@@ -14,8 +14,8 @@ import java.util.Set;
 /**
  * Provider of stores in Apache Cassandra 4.0 or newer, for URLs such as {@code cassandra://h1,h2:9042/keyspace?dc=…}.
  *
- * <p>Several trees can share a keyspace; the option {@code tree} names one. With {@code create=true} missing tables are
- * created, and with {@code replication} the keyspace too.
+ * <p>Several trees can share a keyspace; the option {@code tree} names one. With {@code create=true} the first write
+ * creates missing tables, and with {@code replication} the keyspace too.
  */
 public final class CassandraStoreProvider implements KvStoreProvider {
 
@@ -73,8 +73,8 @@ public final class CassandraStoreProvider implements KvStoreProvider {
     }
 
     /**
-     * Opens a store on a session that has reached the servers. A balancer may close its connections meanwhile, for example
-     * while tables are created, and the session then needs a moment for new ones.
+     * Opens a store on a session that has reached the servers. A balancer may close its connections meanwhile,
+     * and the session then needs a moment for new ones.
      *
      * @param closeSession called when the store is closed, or cannot be opened
      */

@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -41,12 +42,14 @@ final class Tables {
     private final CassandraRequests requests;
     private final CassandraSettings settings;
     private final CassandraFaults faults;
+    private final String datacenter;
 
     Tables(CqlSession session, CassandraRequests requests, CassandraSettings settings, CassandraFaults faults) {
         this.session = session;
         this.requests = requests;
         this.settings = settings;
         this.faults = faults;
+        datacenter = datacenter();
     }
 
     /** Returns the table's name in CQL, qualified with the keyspace. */
@@ -54,15 +57,21 @@ final class Tables {
         return CqlIdentifier.fromInternal(settings.keyspace()).asCql(true) + "." + table;
     }
 
-    /**
-     * Creates or checks the keyspace, the tables and the settings of the tree. Returns the clock skew that the tree
-     * allows.
-     */
-    Duration prepare() {
-        String datacenter = datacenter();
-        checkKeyspace(datacenter);
-        checkTables();
-        return readTreeSettings(datacenter);
+    /** Returns whether the keyspace and all tables exist. Throws if one is missing that the URL does not allow to create. */
+    boolean exist() {
+        return hasKeyspace() && COLUMNS.keySet().stream().allMatch(this::hasTable);
+    }
+
+    void createMissing() {
+        if (!hasKeyspace()) {
+            createKeyspace(Objects.requireNonNull(settings.replication()));
+        }
+        COLUMNS.forEach((table, columns) -> {
+            if (!hasTable(table)) {
+                changeSchema("CREATE TABLE IF NOT EXISTS " + name(settings, table) + " (" + columns + ")"
+                        + " WITH comment = 'Revtree'");
+            }
+        });
     }
 
     private String datacenter() {
@@ -86,18 +95,21 @@ final class Tables {
         return String.valueOf(local.getString("data_center"));
     }
 
-    private void checkKeyspace(String datacenter) {
+    private boolean hasKeyspace() {
         if (row(systemQuery(
                         "SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = ?",
                         settings.keyspace()))
                 != null) {
-            return;
+            return true;
         }
-        Map<String, Integer> replication = settings.replication();
-        if (replication == null) {
+        if (settings.replication() == null) {
             throw faults.refused("there is no keyspace " + settings.keyspace()
                     + "; check the name, or make it with create=true&replication=" + datacenter + ":3");
         }
+        return false;
+    }
+
+    private void createKeyspace(Map<String, Integer> replication) {
         String replicas = replication.entrySet().stream()
                 .map(entry -> quote(entry.getKey().isEmpty() ? datacenter : entry.getKey()) + ": " + entry.getValue())
                 .collect(Collectors.joining(", "));
@@ -106,29 +118,19 @@ final class Tables {
                 + " WITH replication = {'class': 'NetworkTopologyStrategy', " + replicas + "}");
     }
 
-    private void checkTables() {
-        for (Map.Entry<String, String> table : COLUMNS.entrySet()) {
-            if (canBeQueried(table.getKey())) {
-                continue;
-            }
-            if (!settings.create()) {
-                throw faults.refused("keyspace " + settings.keyspace() + " has no table " + table.getKey()
-                        + "; make the tables with create=true, or check the keyspace's name");
-            }
-            changeSchema("CREATE TABLE IF NOT EXISTS " + name(settings, table.getKey()) + " (" + table.getValue() + ")"
-                    + " WITH comment = 'Revtree'");
-        }
-    }
-
     /**
      * Returns whether statements can use the table. While another process creates it, the schema lists it before it can
      * be used.
      */
-    private boolean canBeQueried(String table) {
+    private boolean hasTable(String table) {
         try {
             session.prepare("SELECT tree FROM " + name(settings, table));
             return true;
         } catch (InvalidQueryException e) {
+            if (!settings.create()) {
+                throw faults.refused("keyspace " + settings.keyspace() + " has no table " + table
+                        + "; make the tables with create=true, or check the keyspace's name");
+            }
             return false;
         }
     }
@@ -163,43 +165,41 @@ final class Tables {
         }
     }
 
-    /**
-     * Reads the tree's settings and checks that those of the URL agree with them. The first process that opens the tree
-     * stores them, and they never change.
-     *
-     * <p>They are read at quorum. Only if that read finds none are they inserted, by a transaction across all
-     * datacentres.
-     */
-    private Duration readTreeSettings(String datacenter) {
-        String trees = name(settings, TREES);
+    /** Checks the URL against the tree's settings, and returns the clock skew that they allow; null if none are stored. */
+    @Nullable
+    Duration readTreeSettings() {
         Row stored = row(SimpleStatement.newInstance(
-                        "SELECT format, serial, clock_skew_ms FROM " + trees + " WHERE tree = ?", settings.tree())
+                        "SELECT format, serial, clock_skew_ms FROM " + name(settings, TREES) + " WHERE tree = ?",
+                        settings.tree())
                 .setTimeout(settings.requestTimeout())
                 .setConsistencyLevel(settings.scope().quorum())
                 .setIdempotent(true));
-        String scope = settings.scope().storedName(datacenter);
-        Duration skew = settings.clockSkew();
-        if (stored == null) {
-            Duration storedSkew = skew == null ? CassandraSettings.CLOCK_SKEW : skew;
-            SimpleStatement insert = SimpleStatement.newInstance(
-                    "INSERT INTO " + trees + " (tree, format, serial, clock_skew_ms) VALUES (?, ?, ?, ?) IF NOT EXISTS",
-                    settings.tree(),
-                    FORMAT,
-                    scope,
-                    storedSkew.toMillis());
-            Row existing = row(CassandraConnection.conditional(session, insert)
-                    .setTimeout(settings.requestTimeout())
-                    .setConsistencyLevel(SerialScope.GLOBAL.quorum())
-                    .setSerialConsistencyLevel(SerialScope.GLOBAL.serial()));
-            if (existing == null || existing.getBoolean("[applied]")) {
-                return storedSkew;
-            }
-            stored = existing;
-        }
-        return checkTreeSettings(stored, scope, skew);
+        return stored == null ? null : checkTreeSettings(stored);
     }
 
-    private Duration checkTreeSettings(Row stored, String serial, @Nullable Duration skew) {
+    /**
+     * Stores the URL's settings for ever, by a transaction across all datacentres, or checks them against those of a writer
+     * that was first. Returns the clock skew that the tree allows.
+     */
+    Duration storeTreeSettings() {
+        Duration skew = Objects.requireNonNullElse(settings.clockSkew(), CassandraSettings.CLOCK_SKEW);
+        SimpleStatement insert = SimpleStatement.newInstance(
+                "INSERT INTO " + name(settings, TREES)
+                        + " (tree, format, serial, clock_skew_ms) VALUES (?, ?, ?, ?) IF NOT EXISTS",
+                settings.tree(),
+                FORMAT,
+                settings.scope().storedName(datacenter),
+                skew.toMillis());
+        Row existing = row(CassandraConnection.conditional(session, insert)
+                .setTimeout(settings.requestTimeout())
+                .setConsistencyLevel(SerialScope.GLOBAL.quorum())
+                .setSerialConsistencyLevel(SerialScope.GLOBAL.serial()));
+        return existing == null || existing.getBoolean("[applied]") ? skew : checkTreeSettings(existing);
+    }
+
+    private Duration checkTreeSettings(Row stored) {
+        String serial = settings.scope().storedName(datacenter);
+        Duration skew = settings.clockSkew();
         String tree = "tree " + settings.tree() + " in keyspace " + settings.keyspace();
         if (stored.getInt("format") != FORMAT) {
             throw faults.refused(tree + " has format " + stored.getInt("format") + " and this version knows " + FORMAT
