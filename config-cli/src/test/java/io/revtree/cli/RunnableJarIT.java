@@ -86,6 +86,16 @@ class RunnableJarIT {
     }
 
     @Test
+    void aWarningAboutTheSettingsOfAStoreReachesStderr() throws Exception {
+        try (Socket reserved = new Socket()) {
+            reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            List<String> log = List.of("log", "--store", "postgresql://127.0.0.1:" + reserved.getLocalPort() + "/t");
+            assertThat(runJar(log, Map.of("PGOPTIONS", "-c search_path=cfg")).err())
+                    .contains("ignores PGOPTIONS");
+        }
+    }
+
+    @Test
     void resultsAreUtf8InAnyLocale() throws Exception {
         Map<String, String> ascii = Map.of("LC_ALL", "C", "REVTREE_STORE", "rocksdb:here/store");
         assertThat(runJar(List.of("get", "/adapters/olt-xgs"), ascii).succeeds().out())

@@ -11,6 +11,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.it.Blobs;
 import io.revtree.it.BusyTree;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Servers;
@@ -86,6 +87,7 @@ class PostgresFaultsIT {
 
     private static void assertThatACancelledWaitForTheStandbyIsReported(Servers pair, String url) {
         String primary = PlainPostgres.at(url, pair.nodes().get(0).port());
+        EmptyStore.setUp(primary);
         try (KvStore store = KvStores.open(primary)) {
             pair.nodes().get(1).pause();
             CompletableFuture<Boolean> write =
@@ -160,6 +162,7 @@ class PostgresFaultsIT {
     @Test
     void aLargeWriteToAFrozenServerEndsAlsoOverTls() {
         Map<BlobId, byte[]> large = Blobs.of(0, 2, 4 << 20);
+        EmptyStore.setUp(url());
         try (TcpGate gate = new TcpGate(StoreUrl.parse(url()).hosts(5432).get(0).port());
                 KvStore store =
                         openImpatient(UrlOptions.with(PlainPostgres.at(url(), gate.port()), "sslmode=require"))) {
@@ -204,15 +207,17 @@ class PostgresFaultsIT {
     void aDumpThatWasTakenBesideCommitsPrunesAndCollectionsRestoresASoundTree(@TempDir Path folder) throws Exception {
         run(url(), "CREATE DATABASE " + tree);
         run(url(), "CREATE DATABASE restored_" + tree);
-        String original = url().replace("/postgres?", "/" + tree + "?");
-        String restored = url().replace("/postgres?", "/restored_" + tree + "?");
+        String original = url().replace("/postgres?", "/" + tree + "?") + "&schema=cfg";
+        String restored = url().replace("/postgres?", "/restored_" + tree + "?") + "&schema=cfg";
+        run(original, "CREATE SCHEMA cfg");
+        run(restored, "CREATE SCHEMA cfg");
         long before;
         try (BusyTree busy = new BusyTree(original);
                 KvStore store = KvStores.open(original);
                 ConfigRoot root = ConfigRoot.load(store, Voltha.getDefaultInstance())) {
             busy.awaitProgress("the start");
             before = root.refresh().count("/adapters");
-            Process dump = start(folder, original, "pg_dump", "-Fc", "-t", "revtree_*", "-f", "dump");
+            Process dump = start(folder, original, "pg_dump", "-Fc", "-t", "*.revtree_*", "-f", "dump");
             do {
                 root.prune(Retention.lastCommits(3).grace(Duration.ZERO));
                 root.collectGarbage();

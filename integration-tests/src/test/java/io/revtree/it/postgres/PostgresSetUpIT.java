@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.revtree.ConfigRoot;
 import io.revtree.it.Blobs;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.Together;
 import io.revtree.it.UrlOptions;
+import io.revtree.it.stand.Eventually;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import io.revtree.it.stand.Trace;
@@ -21,18 +24,25 @@ import io.revtree.store.StoreException;
 import io.revtree.store.StoreUrl;
 import io.revtree.store.postgres.PostgresStoreProvider;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 @DisplayName("PostgreSQL store, logins, rights and data sources")
 class PostgresSetUpIT {
@@ -66,7 +76,7 @@ class PostgresSetUpIT {
                         .formatted(name, schema));
         String limited = as(name + ":x", url()) + "&schema=" + StoreUrl.encode("Net's \"" + name + "\"?");
 
-        Throwable refusal = catchThrowable(() -> KvStores.open(limited));
+        Throwable refusal = catchThrowable(() -> assertWorks(KvStores.open(limited)));
         assertThat(refusal).isExactlyInstanceOf(StoreException.class).hasMessageContaining("permission denied");
 
         run(
@@ -203,8 +213,166 @@ class PostgresSetUpIT {
             pool.setConnectionInitSql("CREATE TABLE " + name + " ()");
 
             assertThatThrownBy(() -> PostgresStoreProvider.open(StoreUrl.parse("postgresql:"), pool))
-                    .hasMessageContaining("uncommitted changes");
+                    .hasMessageContaining("open transaction");
             assertThat(run(url(), "SELECT to_regclass('" + name + "') IS NULL")).isEqualTo("t");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT 1", "SELECT pg_advisory_xact_lock(7)", "SET LOCAL app.tenant = a"})
+    void aTransactionThatHasNotWrittenIsNeitherEndedNorJoined(String work) throws SQLException {
+        try (Connection own = PlainPostgres.dataSource(url()).getConnection();
+                Statement statement = own.createStatement();
+                KvStore store = openOn(() -> keptOpen(own))) {
+            for (boolean autoCommit : List.of(false, true)) {
+                own.setAutoCommit(autoCommit);
+                statement.execute((autoCommit ? "BEGIN; " : "") + "SAVEPOINT mine; " + work);
+
+                assertThatThrownBy(() -> store.readRef("r"))
+                        .isExactlyInstanceOf(StoreException.class)
+                        .hasMessageContainingAll("open transaction", "plain pool");
+
+                statement.execute("RELEASE mine; COMMIT"); // fails in any other transaction
+                assertThat(store.readRef("r")).isNull();
+            }
+        }
+    }
+
+    /** Returns a connection as a proxy that joins transactions lends it. */
+    private static Connection keptOpen(Connection connection) {
+        return (Connection) Proxy.newProxyInstance(
+                PostgresSetUpIT.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("close") ? true : method.invoke(connection, arguments));
+    }
+
+    private interface Lender {
+        Connection lend() throws SQLException;
+    }
+
+    private KvStore openOn(Lender lender) {
+        return PostgresStoreProvider.open(
+                StoreUrl.parse("postgresql:?requestTimeout=1m&tree=" + name), new PGSimpleDataSource() {
+                    @Override
+                    public Connection getConnection() throws SQLException {
+                        return lender.lend();
+                    }
+                });
+    }
+
+    private String newDatabase() {
+        run(url(), "CREATE DATABASE " + name);
+        return url().replace("/postgres?", "/" + name + "?");
+    }
+
+    @Test
+    void aConnectionToAnotherTenantsDatabaseIsRefused() {
+        String other = newDatabase();
+        assertWorks(KvStores.open(other));
+        AtomicReference<String> tenant = new AtomicReference<>(url());
+        try (KvStore store = openOn(
+                () -> PlainPostgres.dataSource(String.valueOf(tenant.get())).getConnection())) {
+            tenant.set(other);
+            assertThatThrownBy(() -> store.listRefs("")).hasMessageContainingAll("/postgres", "/" + name, "routing");
+            assertThatThrownBy(() -> store.compareAndSetRef("r", null, bytes("x")))
+                    .isExactlyInstanceOf(StoreException.class);
+            assertThat(run(other, "SELECT count(*) FROM revtree_refs")).isEqualTo("1");
+
+            run(url(), "CREATE USER " + name + " SUPERUSER PASSWORD 'rotated'");
+            tenant.set(as(name + ":rotated", url()));
+            assertThat(store.listRefs("")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET search_path = ", "SET ROLE "})
+    void aStoreStaysInItsSchemaWhenTheApplicationSelectsAnotherTenants(String select) throws SQLException {
+        run(url(), "CREATE USER " + name + " SUPERUSER; CREATE SCHEMA " + name);
+        assertWorks(KvStores.open(url() + "&schema=" + name));
+        try (Connection own = PlainPostgres.dataSource(url()).getConnection();
+                Statement statement = own.createStatement();
+                KvStore store = openOn(() -> keptOpen(own))) {
+            store.compareAndSetRef("own", null, bytes("x"));
+            statement.execute(select + name);
+
+            for (int i = 0; i < 10; i++) { // the driver prepares a statement at its fifth use
+                assertThat(store.listRefs("")).containsOnlyKeys("own");
+            }
+            assertThat(own.getSchema()).isEqualTo(name);
+        }
+    }
+
+    @Test
+    void aReaderCreatesNoTablesAndFindsThoseOfALaterWriter() {
+        String empty = newDatabase();
+        EmptyStore.assertThatOnlyAWriteCreates(
+                empty,
+                () -> !run(empty, "SELECT relname FROM pg_class WHERE relname ~ 'revtree'")
+                        .isEmpty());
+    }
+
+    @Test
+    void aMissingTreeIsNamedWithTheTreesAndSchemasThatExist() {
+        String database = newDatabase();
+        run(database, "CREATE SCHEMA cfg");
+        try (KvStore store = KvStores.open(UrlOptions.with(database, "tree=prdo"))) {
+            assertThatThrownBy(() -> ConfigRoot.load(store))
+                    .hasMessageContainingAll("tree=prdo", "/" + name, "no other tree");
+
+            assertWorks(KvStores.open(database + "&schema=cfg"));
+            assertThatThrownBy(() -> ConfigRoot.verify(store))
+                    .hasMessageContaining("found Revtree's tables in schema=cfg)");
+
+            assertWorks(KvStores.open(UrlOptions.with(database, "tree=prod")));
+            assertThatThrownBy(() -> ConfigRoot.load(store))
+                    .hasMessageContaining("found tree=prod, and Revtree's tables in schema=cfg)");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ssl=true&sslnegotiation=postgres",
+                "gssencmode=disable",
+                "gssencmode=prefer",
+                "keepalives=1&keepalives_idle=30",
+                "target_session_attrs=any",
+                "connect_timeout=0"
+            })
+    void aUrlOfPsqlWithoutADatabaseConnects(String options) {
+        assertWorks(KvStores.open(url().replace("/postgres?", "?") + "&" + options));
+    }
+
+    @Test
+    void theOptionsOfAUrlReachTheServer() {
+        run(url(), "CREATE SCHEMA " + name);
+        assertWorks(KvStores.open(url() + "&options=-c%20search_path%3D" + name));
+        assertThat(run(url(), "SELECT count(*) FROM " + name + ".revtree_refs")).isEqualTo("1");
+
+        assertThatThrownBy(() -> assertWorks(KvStores.open(url() + "&options=-c%20default_transaction_read_only%3Don")))
+                .isExactlyInstanceOf(StoreException.class)
+                .hasMessageContaining("may only read");
+    }
+
+    @Test
+    void anInterruptOfTheWaitForAConnectionIsNoOutage() throws Exception {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setDataSource(PlainPostgres.dataSource(url()));
+            pool.setMaximumPoolSize(1);
+            try (KvStore store = openOn(pool::getConnection)) {
+                FutureTask<Boolean> read = new FutureTask<>(() -> store.readRef("r") == null && Thread.interrupted());
+                Thread reader = new Thread(read);
+                Connection only = pool.getConnection();
+                reader.start();
+                Eventually.holds(
+                        "the read waits", () -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
+                reader.interrupt();
+                Eventually.holds("the interrupt is noticed", () -> read.isDone() || !reader.isInterrupted());
+                only.close();
+
+                assertThat(read.get()).isTrue();
+            }
         }
     }
 }

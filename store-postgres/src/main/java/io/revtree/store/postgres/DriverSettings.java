@@ -21,9 +21,22 @@ import org.jspecify.annotations.Nullable;
 final class DriverSettings {
 
     private static final int PORT = 5432;
+    private static final String FORM = "postgresql://USER@HOST/DATABASE?tree=NAME";
     private static final String WRITABLE = "read-write";
     private static final Map<String, String> TLS_ALIASES =
             Map.of("ca", "sslrootcert", "cert", "sslcert", "key", "sslkey");
+
+    /** The parameters whose variables change where psql connects, or how safely. Reading them would move or lock out existing trees. */
+    private static final List<String> ONLY_IN_URL = List.of("options", "gssencmode", "sslnegotiation");
+
+    private static final List<String> UNSUPPORTED_VARIABLES = List.of(
+            "PGHOSTADDR",
+            "PGSERVICE",
+            "PGREQUIREAUTH",
+            "PGREQUIRESSL",
+            "PGSSLCRL",
+            "PGSSLCRLDIR",
+            "PGSSLMINPROTOCOLVERSION");
 
     private final StoreUrl url;
     private final Duration connectTimeout;
@@ -35,17 +48,52 @@ final class DriverSettings {
         this.url = url;
         this.connectTimeout = connectTimeout;
         this.environment = environment;
-        hosts = url.hosts(PORT);
-        if (!url.path().matches("/[^/]+")) {
-            throw new InvalidStoreUrlException(url + " is not written postgresql://USER@HOST/DATABASE?tree=NAME");
+        if (url.option("host") != null || url.toString().matches("(?i)[^/]*//([^/]*@)?(%2F|[/?]|$).*")) {
+            throw new InvalidStoreUrlException(
+                    url + " needs a host before its path, and Unix sockets are not supported; write " + FORM);
         }
-        database = url.path().substring(1);
+        hosts = hosts(PORT);
+        if (!url.path().matches("(/[^/]*)?")) {
+            throw new InvalidStoreUrlException(url + " is not written " + FORM);
+        }
+        database = nonEmpty(url.option("dbname"))
+                .or(() -> nonEmpty(url.path().replace("/", "")))
+                .or(() -> variable("PGDATABASE"))
+                .orElseGet(this::user);
         // Mistakes are reported here, and not as failures to connect.
         TlsSettings unusedFiles = PostgresTls.settings(properties());
     }
 
     List<HostPort> hosts() {
         return hosts;
+    }
+
+    private List<HostPort> hosts(int defaultPort) {
+        return url.hosts((int) url.number("port", defaultPort, 1, 65_535));
+    }
+
+    private String user() {
+        return nonEmpty(url.user()).or(() -> parameter("user")).orElse(System.getProperty("user.name"));
+    }
+
+    /** Returns a warning for each variable that psql would obey with this URL, but the store ignores. */
+    List<String> warnings() {
+        Map<String, String> remedies = new TreeMap<>();
+        boolean usesDefaultPort = !hosts.equals(hosts(PORT + 1));
+        if (usesDefaultPort && !String.valueOf(PORT).equals(environment.apply("PGPORT"))) {
+            remedies.put("PGPORT", "it uses port " + PORT + " unless the URL has HOST:PORT");
+        }
+        ONLY_IN_URL.stream()
+                .filter(name -> url.option(name) == null)
+                .forEach(name ->
+                        remedies.put(variableOf(name), "add " + name + "=VALUE to the URL, or unset the variable"));
+        UNSUPPORTED_VARIABLES.forEach(
+                name -> remedies.put(name, "check that the URL is enough, and unset the variable"));
+        return remedies.entrySet().stream()
+                .filter(remedy -> variable(remedy.getKey()).isPresent())
+                .map(remedy ->
+                        "The store in PostgreSQL at " + this + " ignores " + remedy.getKey() + "; " + remedy.getValue())
+                .toList();
     }
 
     String jdbcUrl(HostPort host) {
@@ -55,18 +103,22 @@ final class DriverSettings {
     /** Returns the settings for one login. Secrets are read each time, so they can be rotated. Without a password, the driver reads .pgpass. */
     Properties properties() {
         Properties properties = new Properties();
-        properties.put(
-                "user", nonEmpty(url.user()).or(() -> parameter("user")).orElse(System.getProperty("user.name")));
+        properties.put("user", user());
         nonEmpty(url.password())
                 .or(() -> parameter("password"))
                 .ifPresent(password -> properties.put("password", password));
         properties.put("ApplicationName", url.option("application_name", "revtree"));
         properties.put("channelBinding", choice("channel_binding", "prefer", "disable", "prefer", "require"));
-        // The driver's "primary" is libpq's "read-write". PrimaryPool refuses a standby in either case.
-        String target = choice("target_session_attrs", hosts.size() > 1 ? WRITABLE : "primary", "primary", WRITABLE);
+        // The driver's "primary" is libpq's "read-write". PrimaryPool refuses a standby in any case.
+        String target =
+                choice("target_session_attrs", hosts.size() > 1 ? WRITABLE : "primary", "primary", WRITABLE, "any");
         properties.put("targetServerType", target.equals(WRITABLE) ? "primary" : "any");
         properties.put("hostRecheckSeconds", "0");
-        properties.put("tcpKeepAlive", "true");
+        properties.put("tcpKeepAlive", String.valueOf(url.number("keepalives", 1, 0, 1) == 1));
+        parameter("options").ifPresent(options -> properties.put("options", options));
+        if (parameter("gssencmode").isPresent()) {
+            properties.put("gssEncMode", choice("gssencmode", "prefer", "disable", "prefer", "require"));
+        }
         String seconds = String.valueOf(connectTimeout.plusMillis(999).toSeconds());
         properties.put("connectTimeout", seconds);
         properties.put("socketTimeout", seconds);
@@ -93,6 +145,15 @@ final class DriverSettings {
                 "require",
                 "verify-ca",
                 "verify-full");
+        if (url.flag("ssl", false) && !mode.startsWith("verify-")) {
+            mode = "require";
+        }
+        String negotiation = choice("sslnegotiation", "postgres", "postgres", "direct");
+        if (negotiation.equals("direct") && !mode.matches("require|verify-.*")) {
+            throw new InvalidStoreUrlException(
+                    "sslnegotiation=direct of " + url + " needs TLS; write sslmode=require or verify-full");
+        }
+        properties.put("sslNegotiation", negotiation);
         Path usual = Path.of(System.getProperty("user.home"), ".postgresql", "root.crt");
         if (!namesAuthority && mode.matches("require|verify-.*") && Files.exists(usual)) {
             files.put("ca", usual.toString());
@@ -111,15 +172,20 @@ final class DriverSettings {
     private String choice(String name, String standard, String... allowed) {
         String value = parameter(name).orElse(standard);
         if (!List.of(allowed).contains(value)) {
-            throw new InvalidStoreUrlException("option " + name + " of " + url + ", or else the variable "
-                    + variableOf(name) + ", has a value that the store does not support; write one of "
-                    + String.join(", ", allowed));
+            throw new InvalidStoreUrlException("option " + name + " of " + url
+                    + (ONLY_IN_URL.contains(name) ? "" : ", or else the variable " + variableOf(name) + ",")
+                    + " has a value that the store does not support; write one of " + String.join(", ", allowed));
         }
         return value;
     }
 
     private Optional<String> parameter(String name) {
-        return nonEmpty(url.option(name)).or(() -> nonEmpty(environment.apply(variableOf(name))));
+        return nonEmpty(url.option(name))
+                .or(() -> ONLY_IN_URL.contains(name) ? Optional.empty() : variable(variableOf(name)));
+    }
+
+    private Optional<String> variable(String name) {
+        return nonEmpty(environment.apply(name));
     }
 
     private static String variableOf(String parameter) {

@@ -49,7 +49,7 @@ record PostgresFaults(String place, PostgresTables tables) {
                 "; look for locks and a missing synchronous standby in pg_stat_activity, or raise requestTimeout";
             case "53100" -> "; free some space on the server's disk";
             case "42P05", "26000" -> "; behind PgBouncer, give the DataSource prepareThreshold=0";
-            case "42P01" -> "; restore the tables, or open the store again to create empty ones";
+            case "42P01" -> "; restore the tables, or open the store again to begin with an empty one";
             case "42501", "3F000" ->
                 "; the user needs USAGE on an existing schema, and an administrator must run there: "
                         + tables.definition()

@@ -1,7 +1,7 @@
 package io.revtree.store.postgres;
 
 import io.revtree.store.ReadRetries;
-import io.revtree.store.StoreException;
+import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.postgres.Sql.RowReader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -15,8 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.postgresql.core.BaseConnection;
-import org.postgresql.core.TransactionState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sender of statements. Each takes one round trip, has a time limit, and leaves nothing in its session, which a pooler or the
@@ -27,16 +26,19 @@ final class PostgresRequests {
     /**
      * The beginning of each transaction. A standby would answer reads with stale refs. Without a timeout in the server, abandoned
      * statements that wait for a lock would use up the database's connections. Every statement has one good plan, by the primary
-     * key, which must hold even if the table was empty when the statement was prepared.
+     * key, which must hold even if the table was empty when the statement was prepared. The search path stays that of the first
+     * request, since an application may give each tenant another one.
      */
     private static final String PREAMBLE = """
             SELECT pg_is_in_recovery(), set_config('statement_timeout', ?, true), set_config('jit', 'off', true),
-                set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true);
+                set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true),
+                set_config('search_path',
+                    coalesce(?, replace(current_setting('search_path'), '"$user"', quote_ident(current_user))), true) AS path;
             """;
 
-    /** Yields a row if the user is read-only. That lasts, whereas a read-only server or database may be in a switchover. */
+    /** Yields a row if the user or the URL is read-only. That lasts, whereas a read-only server or database may be in a switchover. */
     private static final Sql READ_ONLY_USER = Sql.of(
-            "SELECT FROM pg_settings WHERE (name, setting) = ('default_transaction_read_only', 'on') AND source ~ 'user'");
+            "SELECT FROM pg_settings WHERE (name, setting) = ('default_transaction_read_only', 'on') AND source ~ 'user|client'");
 
     /** The client waits longer than the server, whose timeout has a known outcome. */
     private static final long GRACE_MILLIS = 1_000;
@@ -47,6 +49,7 @@ final class PostgresRequests {
     private final ScheduledThreadPoolExecutor timer =
             new ScheduledThreadPoolExecutor(1, PostgresRequests::daemon, new ThreadPoolExecutor.DiscardPolicy());
     private volatile boolean hasConnected;
+    private volatile @Nullable String searchPath;
 
     PostgresRequests(ConnectionSource connections, Duration timeout, PostgresFaults faults) {
         this.connections = connections;
@@ -62,21 +65,42 @@ final class PostgresRequests {
 
     /** Runs a statement that can be repeated after a lost answer. */
     <T> List<T> read(Sql query, RowReader<T> reader) {
-        return ReadRetries.read(timeout, remaining -> attempt(List.of(query), reader, remaining, true));
+        return retried(remaining -> attempt(List.of(query), reader, remaining, true));
     }
 
     /** Runs statements on one connection, and returns the rows of the last. They are repeated only if the last certainly had no effect. */
     <T> List<T> write(List<Sql> statements, RowReader<T> reader) {
-        return ReadRetries.read(timeout, remaining -> attempt(statements, reader, timeout, false));
+        return retried(remaining -> attempt(statements, reader, timeout, false));
+    }
+
+    /**
+     * Makes attempts, and holds an interrupt back until they end. The pool refuses an interrupted thread, and a virtual thread loses its
+     * socket: the caller would take either for an outage.
+     */
+    private <T> T retried(ReadRetries.Attempt<T> attempt) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            return ReadRetries.read(timeout, attempt);
+        } catch (StoreUnavailableException e) {
+            if (!Thread.interrupted()) {
+                throw e;
+            }
+            interrupted = true;
+            return ReadRetries.read(timeout, attempt);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private <T> List<T> attempt(List<Sql> statements, RowReader<T> reader, Duration limit, boolean repeatable) {
         int sent = 0;
         boolean isReadOnlyUser = false;
         try (Connection connection = borrow()) {
+            connections.check(connection);
             boolean autoCommit = connection.getAutoCommit();
             if (!autoCommit) {
-                refuseUncommittedWork(connection);
                 connection.setAutoCommit(true);
             }
             try {
@@ -96,7 +120,7 @@ final class PostgresRequests {
                 }
             }
         } catch (SQLException e) {
-            if (PostgresFaults.hasLostPrimary(e)) {
+            if (PostgresFaults.hasLostPrimary(e) && !Thread.currentThread().isInterrupted()) {
                 connections.discardAll();
             }
             throw faults.ofStatement(e, !repeatable && sent == statements.size(), isReadOnlyUser);
@@ -114,20 +138,6 @@ final class PostgresRequests {
         }
     }
 
-    /** Some data sources lend the connection of the thread's own transaction, which the switch to auto-commit would commit. */
-    private static void refuseUncommittedWork(Connection connection) throws SQLException {
-        if (connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE) {
-            return;
-        }
-        try (Statement statement = connection.createStatement();
-                ResultSet written = statement.executeQuery("SELECT 1 WHERE txid_current_if_assigned() IS NOT NULL")) {
-            if (written.next()) {
-                throw new StoreException("the DataSource lends connections with uncommitted changes of the application;"
-                        + " give the store the pool itself, not a proxy that joins transactions");
-            }
-        }
-    }
-
     private <T> List<T> execute(Connection connection, Sql sql, RowReader<T> reader, Duration limit)
             throws SQLException {
         // A timeout of the socket would not end a large write to a frozen server.
@@ -140,13 +150,17 @@ final class PostgresRequests {
                 TimeUnit.MILLISECONDS);
         try (PreparedStatement statement = connection.prepareStatement(PREAMBLE + sql.text())) {
             statement.setString(1, String.valueOf(limit.toMillis()));
+            statement.setString(2, searchPath);
             for (int i = 0; i < sql.values().size(); i++) {
-                statement.setObject(i + 2, sql.values().get(i));
+                statement.setObject(i + 3, sql.values().get(i));
             }
             statement.execute();
             faults.checkAcknowledged(statement.getWarnings());
-            if (rows(statement, row -> row.getBoolean(1)).contains(true)) {
-                throw PostgresFaults.standby();
+            try (ResultSet preamble = statement.getResultSet()) {
+                if (preamble.next() && preamble.getBoolean(1)) {
+                    throw PostgresFaults.standby();
+                }
+                searchPath = preamble.getString("path");
             }
             return statement.getMoreResults() ? rows(statement, reader) : List.of();
         } finally {

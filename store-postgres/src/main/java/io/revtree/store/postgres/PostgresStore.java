@@ -48,18 +48,24 @@ final class PostgresStore implements KvStore {
 
     private final PostgresRequests requests;
     private final PostgresTables tables;
+    private final PostgresCatalog catalog;
+    private final String place;
     private final String tree;
     private final PostgresRefWatch watch;
 
-    PostgresStore(PostgresRequests requests, PostgresTables tables, String tree, Duration pollInterval) {
+    PostgresStore(PostgresRequests requests, PostgresTables tables, String place, String tree, Duration pollInterval) {
         this.requests = requests;
         this.tables = tables;
+        this.place = place;
         this.tree = tree;
+        catalog = new PostgresCatalog(requests, tables);
         // xmin is the transaction that last wrote a row.
         Sql version = sql("SELECT sum(xmin::text::bigint) FROM {refs} WHERE tree = ?", tree);
         watch = new PostgresRefWatch(
                 pollInterval,
-                () -> requests.read(version, row -> row.getLong(1)).get(0));
+                () -> select(tables.refs(), version, row -> row.getLong(1)).stream()
+                        .findFirst()
+                        .orElse(0L));
     }
 
     @Override
@@ -76,7 +82,7 @@ final class PostgresStore implements KvStore {
             Sql read = sql("""
                     SELECT wanted, data FROM unnest(?::bytea[]) wanted,
                         LATERAL (SELECT data FROM {blobs} WHERE tree = ? AND id = wanted LIMIT 1) found""", batch, tree);
-            requests.read(read, row -> Map.entry(BlobId.of(row.getBytes(1)), row.getBytes(2)))
+            select(tables.blobs(), read, row -> Map.entry(BlobId.of(row.getBytes(1)), row.getBytes(2)))
                     .forEach(blob -> found.put(blob.getKey(), blob.getValue()));
         }
         return found;
@@ -128,11 +134,13 @@ final class PostgresStore implements KvStore {
                             array(batch.keySet()),
                             batch.values().toArray(byte[][]::new))));
         }
+        catalog.createMissing();
         return !requests.write(statements, row -> true).isEmpty();
     }
 
     @Override
     public StoreMoment moment() {
+        catalog.createMissing();
         Sql next = sql(
                 "INSERT INTO {moments} AS m VALUES (?, " + NOW + ")"
                         + " ON CONFLICT (tree) DO UPDATE SET moment = greatest(m.moment + 1, excluded.moment) RETURNING moment",
@@ -142,6 +150,7 @@ final class PostgresStore implements KvStore {
 
     @Override
     public void deleteBlobs(Collection<BlobId> ids, StoreMoment before) {
+        catalog.createMissing();
         for (byte[][] batch : batches(ids)) {
             // FOR UPDATE waits for a concurrent write, and then compares its date. A server that has lost the moment
             // deletes nothing.
@@ -177,13 +186,15 @@ final class PostgresStore implements KvStore {
         Sql page = sql("""
                 SELECT id FROM (SELECT tree, id FROM {blobs} WHERE (tree, id) >= (?, ?) ORDER BY tree, id LIMIT ?) page
                 WHERE tree = ? ORDER BY id""", tree, first, limit, tree);
-        return requests.read(page, row -> BlobId.of(row.getBytes(1)));
+        return select(tables.blobs(), page, row -> BlobId.of(row.getBytes(1)));
     }
 
     @Override
     public byte @Nullable [] readRef(String name) {
         Sql read = sql("SELECT value FROM {refs} WHERE tree = ? AND name = ?", tree, bytes(Refs.checkName(name)));
-        return requests.read(read, row -> row.getBytes(1)).stream().findFirst().orElse(null);
+        return select(tables.refs(), read, row -> row.getBytes(1)).stream()
+                .findFirst()
+                .orElse(null);
     }
 
     @Override
@@ -192,8 +203,10 @@ final class PostgresStore implements KvStore {
         byte[] end = Arrays.copyOf(first, first.length + 1);
         end[first.length] = (byte) 0xff; // greater than any byte of UTF-8
         Sql list = sql("SELECT name, value FROM {refs} WHERE tree = ? AND name >= ? AND name < ?", tree, first, end);
-        return requests
-                .read(list, row -> Map.entry(new String(row.getBytes(1), StandardCharsets.UTF_8), row.getBytes(2)))
+        return select(
+                        tables.refs(),
+                        list,
+                        row -> Map.entry(new String(row.getBytes(1), StandardCharsets.UTF_8), row.getBytes(2)))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -205,9 +218,19 @@ final class PostgresStore implements KvStore {
     }
 
     @Override
+    public String describeMissingTree() {
+        return "looked for tree=" + tree + " in " + place + ", and found " + catalog.alternativesTo(tree);
+    }
+
+    @Override
     public void close() {
         watch.close();
         requests.close();
+    }
+
+    /** Runs a query of a table, which has no rows before it is created. */
+    private <T> List<T> select(String table, Sql query, Sql.RowReader<T> reader) {
+        return catalog.has(table) ? requests.read(query, reader) : List.of();
     }
 
     private Sql sql(String template, Object... values) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.slf4j.LoggerFactory;
 
 /**
  * Provider of stores in PostgreSQL, for URLs such as {@code postgresql://user@host:5432,host:5432/database?tree=name}. The scheme
@@ -32,14 +33,22 @@ public final class PostgresStoreProvider implements KvStoreProvider {
             new StoreOption("connections", "greatest number of connections", "10"),
             new StoreOption("connectTimeout", "longest wait for a connection to one server", "5s"));
 
-    private static final List<StoreOption> LIBPQ_OPTIONS = Stream.concat(
-                    Stream.of("user", "password", "application_name", "connect_timeout", "target_session_attrs"),
-                    Stream.of("sslmode", "sslrootcert", "sslcert", "sslkey", "channel_binding"))
-            .map(name -> new StoreOption(name, "as in libpq", null))
+    private static final List<StoreOption> LIBPQ_OPTIONS = Stream.of(
+                    named("as in libpq", "user password dbname port options application_name"),
+                    named("as in libpq", "connect_timeout keepalives target_session_attrs channel_binding gssencmode"),
+                    named("as in libpq", "ssl sslmode sslnegotiation sslrootcert sslcert sslkey"),
+                    named("no effect", "keepalives_idle keepalives_interval keepalives_count tcp_user_timeout"),
+                    named("no effect", "client_encoding fallback_application_name load_balance_hosts sslcompression"),
+                    named("refused; write it before the path", "host"))
+            .flatMap(options -> options)
             .toList();
 
     /** Creates the provider, as {@link java.util.ServiceLoader} does. */
     public PostgresStoreProvider() {}
+
+    private static Stream<StoreOption> named(String meaning, String names) {
+        return Stream.of(names.split(" ")).map(name -> new StoreOption(name, meaning, null));
+    }
 
     @Override
     public Set<String> schemes() {
@@ -55,16 +64,19 @@ public final class PostgresStoreProvider implements KvStoreProvider {
 
     @Override
     public KvStore open(StoreUrl url) {
-        long seconds = url.number("connect_timeout", 5, 1, TIME_MAX.toSeconds());
-        Duration timeout = url.duration("connectTimeout", Duration.ofSeconds(seconds), TIME_MIN, TIME_MAX);
+        long seconds = url.number("connect_timeout", 5, 0, TIME_MAX.toSeconds());
+        Duration timeout = url.duration(
+                "connectTimeout", seconds == 0 ? TIME_MAX : Duration.ofSeconds(seconds), TIME_MIN, TIME_MAX);
         DriverSettings settings = new DriverSettings(url, timeout, System::getenv);
+        settings.warnings().forEach(LoggerFactory.getLogger("io.revtree.store.settings")::warn);
         int size = (int) url.number("connections", 10, 1, 1_000);
         return openOn(url, new PrimaryPool(settings, size, timeout), "PostgreSQL at " + settings);
     }
 
     /**
      * Opens a store on the application's pool of connections, which stays open when the store is closed. The store borrows a connection for
-     * each request, and never takes part in a transaction of the application.
+     * each request, and never takes part in a transaction of the application. A request fails if its connection is within such a
+     * transaction, or has another JDBC URL than the first one.
      *
      * @param url a URL without a server, such as {@code postgresql:?tree=inventory}. Its other options are {@code schema},
      *     {@code requestTimeout} and {@code pollInterval}
@@ -79,7 +91,7 @@ public final class PostgresStoreProvider implements KvStoreProvider {
                     url + " names a server or a database, which the DataSource selects; write postgresql:?tree=NAME");
         }
         url.checkOptions(TREE_OPTIONS);
-        return openOn(url, dataSource::getConnection, "PostgreSQL of the application's DataSource");
+        return openOn(url, new ApplicationPool(dataSource), "PostgreSQL of the application's DataSource");
     }
 
     private static KvStore openOn(StoreUrl url, ConnectionSource connections, String place) {
@@ -93,8 +105,7 @@ public final class PostgresStoreProvider implements KvStoreProvider {
         PostgresTables tables = PostgresTables.in(url.option("schema", ""));
         PostgresRequests requests = new PostgresRequests(connections, timeout, new PostgresFaults(place, tables));
         try {
-            tables.createIfMissing(requests);
-            return new PostgresStore(requests, tables, tree, poll);
+            return new PostgresStore(requests, tables, place, tree, poll);
         } catch (RuntimeException e) {
             requests.close();
             throw e;

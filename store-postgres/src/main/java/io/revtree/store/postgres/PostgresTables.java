@@ -1,7 +1,5 @@
 package io.revtree.store.postgres;
 
-import java.util.List;
-
 /** The names of the tables, which all trees of a schema share. */
 record PostgresTables(String blobs, String refs, String moments) {
 
@@ -28,16 +26,5 @@ record PostgresTables(String blobs, String refs, String moments) {
                     PRIMARY KEY (tree, name)) WITH (fillfactor = 50);
                 CREATE TABLE IF NOT EXISTS {moments} (tree text COLLATE "C" PRIMARY KEY, moment bigint NOT NULL);
                 """.replaceAll("\\s+", " "));
-    }
-
-    /** Looks for the tables first, since even {@code IF NOT EXISTS} needs the right to create them. */
-    void createIfMissing(PostgresRequests requests) {
-        Sql missing = Sql.of(
-                "SELECT FROM (VALUES (?), (?), (?)) t (name) WHERE to_regclass(name) IS NULL", blobs, refs, moments);
-        if (!requests.open(missing, row -> true).isEmpty()) {
-            // Without the lock, one of two processes that start together would fail.
-            requests.write(
-                    List.of(Sql.of("SELECT pg_advisory_xact_lock(hashtext('revtree')); " + definition())), row -> true);
-        }
     }
 }

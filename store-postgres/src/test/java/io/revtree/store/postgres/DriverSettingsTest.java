@@ -54,11 +54,13 @@ class DriverSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             postgresql:?tree=a | names no host
-            postgresql://db | USER@HOST/DATABASE?tree=NAME
+            postgresql:///net?host=/run/postgresql | Unix sockets
+            postgresql://joe@%2Frun%2Fpostgresql/net | Unix sockets
+            postgresql://joe@/net | Unix sockets
             postgresql://db/net/inventory | USER@HOST/DATABASE?tree=NAME
             postgresql://db/net?sslmode=on | write one of disable, allow
             postgresql://db/net?target_session_attrs=standby | write one of primary
-            postgresql://db/net?target_session_attrs=any | write one of primary
+            postgresql://db/net?sslnegotiation=direct | write sslmode=require
             postgresql://db/net?sslmode=verify-ca&sslrootcert=system | write sslmode=verify-full
             postgresql://db/net?sslrootcert=missing.crt | missing.crt
             postgresql://db/net?currentSchema=net | schema
@@ -94,5 +96,49 @@ class DriverSettingsTest {
     void theDriverRefusesReadOnlySessionsAsTheUrlDemands(String place, String serverType) {
         assertThat(settings("postgresql://" + place, Map.of()).properties())
                 .containsEntry("targetServerType", serverType);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            db/net | PGPORT | 6543 | true
+            a:1,b/net | PGPORT | 6543 | true
+            db/net | PGPORT | 5432 | false
+            db:5432/net | PGPORT | 6543 | false
+            db/net?port=1 | PGPORT | 6543 | false
+            db/net | PGOPTIONS | -c search_path=cfg | true
+            db/net?options= | PGOPTIONS | -c search_path=cfg | false
+            db/net | PGGSSENCMODE | require | true
+            db/net | PGSERVICE | other | true
+            db/net | PGTARGETSESSIONATTRS | any | false
+            """)
+    void aVariableThatOnlyPsqlObeysIsReportedAndChangesNothing(String place, String name, String value, boolean warns) {
+        DriverSettings plain = settings("postgresql://" + place, Map.of());
+        DriverSettings settings = settings("postgresql://" + place, Map.of(name, value));
+
+        assertThat(settings.warnings()).hasSize(warns ? 1 : 0).allMatch(text -> text.contains("ignores " + name));
+        assertThat(settings.hosts()).isEqualTo(plain.hosts());
+        assertThat(settings.properties()).isEqualTo(plain.properties());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "joe@db, '', 5432/joe",
+        "joe@db/, env, 5432/env",
+        "db/net, env, 5432/net",
+        "db/net?dbname=a&port=1, env, 1/a"
+    })
+    void theDatabaseIsChosenAsByPsql(String place, String variable, String expected) {
+        DriverSettings settings = settings("postgresql://" + place, Map.of("PGDATABASE", variable));
+
+        assertThat(settings.jdbcUrl(settings.hosts().get(0))).isEqualTo("jdbc:postgresql://db:" + expected);
+    }
+
+    @Test
+    void sslTrueDemandsTlsAndKeepsVerification() {
+        String url = "postgresql://db/net?ssl=true&sslnegotiation=direct";
+        assertThat(settings(url, Map.of()).properties())
+                .containsEntry("sslmode", "require")
+                .containsEntry("sslNegotiation", "direct");
+        assertThat(settings(url, VARIABLES).properties()).containsEntry("sslmode", "verify-full");
     }
 }
