@@ -136,7 +136,7 @@ class CassandraRightsIT {
                 return true;
             }
         });
-        assertRefused(() -> KvStores.open(UrlOptions.with(roles, "tree=new")), "MODIFY");
+        assertRefused(() -> EmptyStore.setUp(UrlOptions.with(roles, "tree=new")), "MODIFY");
     }
 
     private void assertRefused(ThrowingCallable call, String right) {
