@@ -164,8 +164,6 @@
       nothing uses Java serialization, and protobuf-java is an automatic module.
     -->
     <javac.lint>-Xlint:all,-processing,-serial,-requires-automatic,-requires-transitive-automatic</javac.lint>
-    <!-- A regular expression for the names of the files that Error Prone checks. -->
-    <lint.classes>.*</lint.classes>
     <!-- Skipping tests skips those on real servers too. -->
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
@@ -967,8 +965,6 @@
         <excludedGroups>ci, full, large</excludedGroups>
         <skipITs>true</skipITs>
         <packing.skip>true</packing.skip>
-        <!-- These JVMs spend much of their time loading classes. The other tiers verify the bytecode. -->
-        <test.jvm>${test.jvm.base} ${test.jvm.brief} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
       </properties>
       <build>
         <pluginManagement>
@@ -1095,7 +1091,7 @@
                   <!-- NullAway's JSpecify mode needs this on JDK 17. -->
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-(test-)?sources/.*|(?!.*/(${lint.classes})[.]java).* -XepOpt:NullAway:AnnotatedPackages=io.revtree -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -Xep:NullAway:ERROR</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.revtree -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -Xep:NullAway:ERROR</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(sources modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
+full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
 container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -103,29 +103,22 @@ lint_java() {
 # The example service has a parent of its own, without these checks.
 checks=(mvn -B -ntp --fail-at-end -Pchecks -Denforcer.skip -pl '!:inventory-service')
 
-# lint NAMES: compiles all files with the compiler's warnings, and those whose names match also with Error Prone.
-lint() {
+# Compiles all files with the compiler's warnings and Error Prone, and lists the results for take_classes.
+part_lint() {
     clone_checkout "$work/lint"
     cd "$work/lint" || return
-    lint_java "${checks[@]}" -T1C -Dlint.classes="$1" test-compile
-}
-
-part_lint() {
-    local names
-    names=$(.ci/changed-classes)
-    lint "$names"
+    lint_java "${checks[@]}" -T1C test-compile
     find . -regextype egrep -regex '.*/target/((test-)?classes|generated-(test-)?sources)' -prune >"$work/compiled"
 }
 
 # The checks that need no build. Their priority is low, since nothing waits for them and they have no timeouts.
 part_style() {
-    local status=0 names
-    names=$(.ci/changed-classes)
+    local status=0
     clone_checkout "$work/style"
     cd "$work/style" || return
     renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
-    shellcheck verify .ci/{run,*.sh,changed-classes,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
         benchmarks/{run,compare,dogma,build.sh} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
@@ -133,7 +126,7 @@ part_style() {
     else
         echo "The workflows are not checked: actionlint is not installed."
     fi
-    quietly format "${checks[@]}" spotless:check -DspotlessFiles=".*/($names)[.]java" || status=1
+    quietly format "${checks[@]}" spotless:check || status=1
     return "$status"
 }
 
@@ -149,11 +142,6 @@ part_integration() {
     cd "$work/other/revtree" || return
     verify -Pci -pl integration-tests -am -Dmodules.tests.skip -Djar.tests.skip=false \
         -Drevtree.it.repository="$work/repository" -Darchives.platforms="linux-$(uname -m)"
-}
-
-part_sources() {
-    lint '.*'
-    quietly format "${checks[@]}" spotless:check
 }
 
 part_modules() {

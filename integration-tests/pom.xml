@@ -29,8 +29,6 @@
     <suites.short>**/PersistenceTest.java, **/LinearizabilityTest.java</suites.short>
     <!-- For every engine but Redis, which runs all suites: tests of features that each store implements differently. -->
     <suites.engine>**/TreeWithChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/PruningTest.java, **/ProcessFaultsTest.java, **/KilledHousekeeperTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.engine>
-    <!-- The same for Cassandra and PgBouncer, which take the longest. In the tier ci, TreeOnServersIT stands in for them. -->
-    <suites.slow>${suites.engine}</suites.slow>
     <!-- For the second client library of Redis: tests that together call every method of a store. -->
     <suites.client>**/TreeWithChildrenTest.java, **/RootWithoutChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.client>
     <!-- The contract of stores over TLS, which runs with the other suites of that topology. -->
@@ -303,7 +301,7 @@
             <configuration>
               <reportNameSuffix>cassandra</reportNameSuffix>
               <includes>
-                <include>${suites.slow}</include>
+                <include>${suites.engine}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>cassandra</revtree.it.topology>
@@ -364,7 +362,7 @@
             <configuration>
               <reportNameSuffix>postgres-pgbouncer</reportNameSuffix>
               <includes>
-                <include>${suites.slow}</include>
+                <include>${suites.engine}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>postgres-pgbouncer</revtree.it.topology>
@@ -549,8 +547,6 @@
         <suites.own>**/*IT.java</suites.own>
         <suites.skip>${maven.test.skip}</suites.skip>
         <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/EventsTest.java</suites.engine>
-        <suites.all>${suites.engine}, **/PruningTest.java, **/ProcessFaultsTest.java, **/WriterProcessesTest.java</suites.all>
-        <suites.slow>NONE</suites.slow>
         <suites.client>NONE</suites.client>
         <suites.short>NONE</suites.short>
         <forkCount>1</forkCount>
