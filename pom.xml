@@ -135,7 +135,7 @@
     <version.nullaway>0.13.8</version.nullaway>
     <version.palantir-java-format>2.103.0</version.palantir-java-format>
 
-    <!-- Plugins of the build. -->
+    <!-- Plugins of the build. Later versions of flatten, license and protobuf need Maven 3.9; Debian 12 has 3.8.7. -->
     <version.plugin.antrun>3.2.0</version.plugin.antrun>
     <version.plugin.clean>3.5.0</version.plugin.clean>
     <version.plugin.compiler>3.15.0</version.plugin.compiler>
@@ -151,7 +151,7 @@
     <version.plugin.javadoc>3.12.0</version.plugin.javadoc>
     <version.plugin.license>2.7.1</version.plugin.license>
     <version.plugin.os-detector>1.7.1</version.plugin.os-detector>
-    <version.plugin.protobuf>0.6.1</version.plugin.protobuf>
+    <version.plugin.protobuf>3.10.3</version.plugin.protobuf>
     <version.plugin.resources>3.4.0</version.plugin.resources>
     <version.plugin.shade>3.6.2</version.plugin.shade>
     <version.plugin.site>3.21.0</version.plugin.site>
@@ -595,7 +595,7 @@
   <build>
     <extensions>
       <extension>
-        <!-- Names the platform, so that the protobuf plugin fetches the right compiler. -->
+        <!-- Names the platform, so that the runnable jar gets the right protoc. -->
         <groupId>kr.motd.maven</groupId>
         <artifactId>os-maven-plugin</artifactId>
         <version>${version.plugin.os-detector}</version>
@@ -832,15 +832,31 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- The plugin of io.github.ascopes is better maintained, but its current releases need Maven 3.9; Debian 12 has 3.8.7. -->
-          <groupId>org.xolstice.maven.plugins</groupId>
+          <!-- A module adds the goal to each execution that it needs. -->
+          <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${version.plugin.protobuf}</version>
           <configuration>
-            <protocArtifact>com.google.protobuf:protoc:${version.protobuf}:exe:${os.detected.classifier}</protocArtifact>
-            <!-- Else every build compiles all again. After a change of the version of protoc, clean. -->
-            <checkStaleness>true</checkStaleness>
+            <protocVersion>${version.protobuf}</protocVersion>
           </configuration>
+          <executions>
+            <execution>
+              <id>generate</id>
+              <configuration>
+                <!-- Users import these files, and generate clients from them. -->
+                <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
+                <outputDirectory>${project.build.directory}/generated-sources/protobuf/java</outputDirectory>
+              </configuration>
+            </execution>
+            <execution>
+              <id>generate-test</id>
+              <configuration>
+                <skip>${maven.test.skip}</skip>
+                <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
+                <outputDirectory>${project.build.directory}/generated-test-sources/protobuf/java</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>

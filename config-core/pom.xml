@@ -110,27 +110,41 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.xolstice.maven.plugins</groupId>
+        <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>compile</id>
+            <id>generate</id>
             <goals>
-              <goal>compile</goal>
+              <goal>generate</goal>
             </goals>
           </execution>
           <execution>
-            <id>test-compile</id>
+            <id>generate-test</id>
             <goals>
-              <goal>test-compile</goal>
+              <goal>generate-test</goal>
+            </goals>
+            <configuration>
+              <importPaths>
+                <importPath>${project.basedir}/src/main/proto</importPath>
+              </importPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The samples as a descriptor set, for programs without generated classes. It runs each time, so it writes no Java. -->
+            <id>descriptors</id>
+            <goals>
+              <goal>generate-test</goal>
             </goals>
             <configuration>
               <skip>${maven.test.skip}</skip>
-              <!-- The samples as a descriptor set, for programs without generated classes. -->
-              <writeDescriptorSet>true</writeDescriptorSet>
-              <includeDependenciesInDescriptorSet>true</includeDependenciesInDescriptorSet>
-              <descriptorSetOutputDirectory>${project.build.testOutputDirectory}</descriptorSetOutputDirectory>
-              <descriptorSetFileName>samples.desc</descriptorSetFileName>
+              <javaEnabled>false</javaEnabled>
+              <registerAsCompilationRoot>false</registerAsCompilationRoot>
+              <outputDescriptorFile>${project.build.testOutputDirectory}/samples.desc</outputDescriptorFile>
+              <outputDescriptorIncludeImports>true</outputDescriptorIncludeImports>
+              <importPaths>
+                <importPath>${project.basedir}/src/main/proto</importPath>
+              </importPaths>
             </configuration>
           </execution>
         </executions>

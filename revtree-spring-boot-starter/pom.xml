@@ -160,16 +160,14 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.xolstice.maven.plugins</groupId>
+        <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>generate-test</id>
             <goals>
-              <goal>test-compile</goal>
+              <goal>generate-test</goal>
             </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-            </configuration>
           </execution>
         </executions>
       </plugin>

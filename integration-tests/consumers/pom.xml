@@ -60,13 +60,6 @@
 
   <build>
     <testSourceDirectory>../tests</testSourceDirectory>
-    <extensions>
-      <extension>
-        <groupId>kr.motd.maven</groupId>
-        <artifactId>os-maven-plugin</artifactId>
-        <version>1.7.1</version>
-      </extension>
-    </extensions>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -90,16 +83,16 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.xolstice.maven.plugins</groupId>
+          <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>0.6.1</version>
+          <version>3.10.3</version>
           <configuration>
-            <protocArtifact>com.google.protobuf:protoc:${version.protobuf}:exe:${os.detected.classifier}</protocArtifact>
+            <protocVersion>${version.protobuf}</protocVersion>
           </configuration>
           <executions>
             <execution>
               <goals>
-                <goal>compile</goal>
+                <goal>generate</goal>
               </goals>
             </execution>
           </executions>

@@ -34,10 +34,12 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.xolstice.maven.plugins</groupId>
+        <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protoSourceRoot>../inventory/src/main/proto</protoSourceRoot>
+          <sourceDirectories>
+            <sourceDirectory>${project.basedir}/../inventory/src/main/proto</sourceDirectory>
+          </sourceDirectories>
         </configuration>
       </plugin>
     </plugins>
