@@ -73,20 +73,20 @@
     <version.cassandra-driver>4.19.4</version.cassandra-driver>
     <!-- The one that protovalidate is built with, as is RE2/J. -->
     <version.cel>0.14.0</version.cel>
-    <version.checker-qual>3.55.1</version.checker-qual>
+    <version.checker-qual>4.4.0</version.checker-qual>
     <version.commons-pool2>2.13.1</version.commons-pool2>
     <version.consul-client>1.12.1</version.consul-client>
-    <version.errorprone-annotations>2.48.0</version.errorprone-annotations>
+    <version.errorprone-annotations>2.53.0</version.errorprone-annotations>
     <version.fastcsv>4.4.0</version.fastcsv>
     <!-- The newest one of which grpc-servlet-jakarta is to be had. All modules of gRPC must have one version. -->
     <version.grpc>1.81.0</version.grpc>
     <version.hikaricp>7.1.0</version.hikaricp>
     <version.pgjdbc>42.7.15</version.pgjdbc>
-    <version.gson>2.14.0</version.gson>
-    <version.guava>33.6.0-jre</version.guava>
-    <version.h2>2.4.240</version.h2>
+    <version.gson>2.15.0</version.gson>
+    <version.guava>33.8.0-jre</version.guava>
+    <version.h2>2.5.252</version.h2>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
-    <version.jackson>2.22.0</version.jackson>
+    <version.jackson>2.23.0</version.jackson>
     <version.jackson-3>3.1.8</version.jackson-3>
     <version.jedis>8.0.2</version.jedis>
     <version.jetcd>0.8.7</version.jetcd>
@@ -95,14 +95,15 @@
     <version.lit-html>3.3.2</version.lit-html>
     <version.micrometer>1.18.0</version.micrometer>
     <version.keycloak>26.7.3</version.keycloak>
-    <version.lettuce>7.8.0.RELEASE</version.lettuce>
-    <version.netty>4.2.20.Final</version.netty>
+    <version.lettuce>7.9.0.RELEASE</version.lettuce>
+    <version.netty>4.2.21.Final</version.netty>
     <version.nimbus-jose>10.10</version.nimbus-jose>
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.36.2</version.protobuf>
     <version.protovalidate>1.3.0</version.protovalidate>
     <version.re2j>1.8</version.re2j>
     <version.reactive-streams>1.0.4</version.reactive-streams>
+    <version.redis-authx>0.2.0</version.redis-authx>
     <version.rocksdb>11.8.1</version.rocksdb>
     <version.slf4j>2.0.20</version.slf4j>
     <version.snakeyaml>2.7</version.snakeyaml>
@@ -110,51 +111,51 @@
     <version.spring-boot-3>3.5.16</version.spring-boot-3>
     <version.spring-boot-4>4.2.0</version.spring-boot-4>
     <version.tink>1.24.0</version.tink>
-    <version.zstd>1.5.7-28</version.zstd>
+    <version.zstd>1.6.0-1</version.zstd>
 
     <!-- Libraries of the tests. -->
     <version.archunit>1.5.0</version.archunit>
     <version.asm>9.10.1</version.asm>
-    <version.axe>4.6.3</version.axe>
+    <version.axe>4.11.1</version.axe>
     <version.assertj>3.27.7</version.assertj>
     <version.commonmark>0.33.0</version.commonmark>
     <version.japicmp>0.27.0</version.japicmp>
     <version.jazzer>0.30.0</version.jazzer>
-    <version.json-schema-validator>2.0.8</version.json-schema-validator>
+    <version.json-schema-validator>3.0.9</version.json-schema-validator>
     <version.jmh>1.37</version.jmh>
-    <version.jqwik>1.10.1</version.jqwik>
+    <!-- Later versions restrict their use, and print a notice into the output of tests. -->
+    <version.jqwik>1.9.3</version.jqwik>
     <version.junit>6.1.3</version.junit>
     <version.selenium>4.53.0</version.selenium>
-    <version.json-schema-validator>2.0.8</version.json-schema-validator>
     <version.swagger-parser>2.1.49</version.swagger-parser>
     <version.testcontainers>2.0.5</version.testcontainers>
     <version.zjsonpatch>0.4.16</version.zjsonpatch>
 
-    <!-- Checks of the sources. Error Prone 2.42.0 is the last that runs on JDK 17. -->
+    <!-- Checks of the sources. Error Prone 2.42.0 is the last that runs on JDK 17, and NullAway 0.14.2 needs 17.0.19. -->
     <version.errorprone>2.42.0</version.errorprone>
-    <version.nullaway>0.13.8</version.nullaway>
+    <version.nullaway>0.14.1</version.nullaway>
     <version.palantir-java-format>2.103.0</version.palantir-java-format>
 
     <!-- Plugins of the build. Later versions of flatten, license and protobuf need Maven 3.9; Debian 12 has 3.8.7. -->
     <version.plugin.antrun>3.2.0</version.plugin.antrun>
     <version.plugin.clean>3.5.0</version.plugin.clean>
-    <version.plugin.compiler>3.15.0</version.plugin.compiler>
+    <version.plugin.compiler>3.16.0</version.plugin.compiler>
     <version.plugin.cyclonedx>2.9.3</version.plugin.cyclonedx>
-    <version.plugin.dependency>3.9.0</version.plugin.dependency>
-    <version.plugin.deploy>3.1.4</version.plugin.deploy>
+    <version.plugin.dependency>3.11.0</version.plugin.dependency>
+    <version.plugin.deploy>3.2.0</version.plugin.deploy>
     <version.plugin.enforcer>3.7.0</version.plugin.enforcer>
     <version.plugin.flatten>1.8.0</version.plugin.flatten>
     <version.plugin.gpg>3.2.8</version.plugin.gpg>
-    <version.plugin.install>3.1.4</version.plugin.install>
-    <version.plugin.jacoco>0.8.15</version.plugin.jacoco>
-    <version.plugin.jar>3.5.0</version.plugin.jar>
+    <version.plugin.install>3.2.0</version.plugin.install>
+    <version.plugin.jacoco>0.8.16</version.plugin.jacoco>
+    <version.plugin.jar>3.5.1</version.plugin.jar>
     <version.plugin.javadoc>3.12.0</version.plugin.javadoc>
     <version.plugin.license>2.7.1</version.plugin.license>
     <version.plugin.os-detector>1.7.1</version.plugin.os-detector>
     <version.plugin.protobuf>3.10.3</version.plugin.protobuf>
-    <version.plugin.resources>3.4.0</version.plugin.resources>
+    <version.plugin.resources>3.5.0</version.plugin.resources>
     <version.plugin.shade>3.6.2</version.plugin.shade>
-    <version.plugin.site>3.21.0</version.plugin.site>
+    <version.plugin.site>3.22.0</version.plugin.site>
     <version.plugin.source>3.4.0</version.plugin.source>
     <version.plugin.spotless>3.11.0</version.plugin.spotless>
     <version.plugin.surefire>3.6.1</version.plugin.surefire>
@@ -481,6 +482,12 @@
         <groupId>redis.clients</groupId>
         <artifactId>jedis</artifactId>
         <version>${version.jedis}</version>
+      </dependency>
+      <dependency>
+        <!-- Jedis and Lettuce bring it. -->
+        <groupId>redis.clients.authentication</groupId>
+        <artifactId>redis-authx-core</artifactId>
+        <version>${version.redis-authx}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>

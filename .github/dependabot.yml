@@ -12,6 +12,8 @@ updates:
     ignore:
       # Later versions do not run on JDK 17.
       - dependency-name: com.google.errorprone:error_prone_core
+      # Later versions restrict their use.
+      - dependency-name: net.jqwik:*
       # The starter is built with Spring Boot 3, and tested with 3 and 4.
       - dependency-name: org.springframework.boot:*
         update-types: [version-update:semver-major]

@@ -313,8 +313,7 @@ final class Browser implements AutoCloseable {
     /** Returns what the accessibility rules of axe find wrong on the page. */
     List<String> violations() throws IOException {
         if (!Boolean.TRUE.equals(driver.executeScript("return !!window.axe"))) {
-            try (InputStream axe =
-                    Browser.class.getResourceAsStream("/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js")) {
+            try (InputStream axe = Browser.class.getResourceAsStream("/axe.min.js")) {
                 assertThat(axe).isNotNull();
                 String script = new String(axe.readAllBytes(), StandardCharsets.UTF_8);
                 driver.executeCdpCommand("Runtime.evaluate", Map.of("expression", script));
