@@ -8,9 +8,11 @@ container_parts=(tests integration modules servers cassandra faults trees publis
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
 verify() {
     local status=0
+    # The first caller builds the jar, and the others wait for it.
+    flock "$work/jars.lock" "$checkout/.ci/build-release" 0.4 "$work/jars"
     ln -sf "$PWD/target/verify.log" "$logs/$part.maven.log" # while it runs
     REVTREE_SKIPS=.ci/skips ./verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
-        "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
+        -Drevtree.it.jars="$work/jars" "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
     cp --remove-destination target/verify.log "$logs/$part.maven.log"
     cp target/tests.txt "$logs/$part.tests.txt"
     return "$status"
@@ -118,7 +120,7 @@ part_style() {
     cd "$work/style" || return
     renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
-    shellcheck verify .ci/{run,*.sh,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+    shellcheck verify .ci/{run,*.sh,build-release,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
         benchmarks/{run,compare,dogma,build.sh} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then

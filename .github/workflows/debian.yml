@@ -16,6 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
+          fetch-depth: 0 # for .ci/build-release
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:
@@ -26,6 +27,7 @@ jobs:
         run: >-
           docker run --rm --init --privileged --shm-size 2g -v /var/lib/docker -e LANG=C.UTF-8
           -v "$JAVA_HOME:/opt/jdk25:ro" -e REVTREE_JDK25=/opt/jdk25 -v "$PWD:/revtree"
+          -e GIT_CONFIG_COUNT=1 -e GIT_CONFIG_KEY_0=safe.directory -e GIT_CONFIG_VALUE_0=/revtree
           debian:12 /revtree/.ci/run ${PART:+--full "$PART"}
       - if: failure()
         uses: actions/upload-artifact@v7
