@@ -787,7 +787,7 @@
           <version>${version.plugin.source}</version>
           <executions>
             <execution>
-              <phase>deploy</phase>
+              <phase>verify</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -955,12 +955,12 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
-
-      <!-- The plugins for publishing run in the phase deploy, in this order. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
       </plugin>
+
+      <!-- The plugins for publishing run in the phase deploy, in this order. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
