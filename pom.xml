@@ -193,16 +193,14 @@
     <revtree.fuzz>2m</revtree.fuzz>
     <fuzz.instrument>false</fuzz.instrument>
     <test.jvm.native/>
-    <!-- ./verify asks for huge pages where the system has them. -->
-    <test.jvm.pages/>
     <!--
       Most JVMs of tests end before the optimizing compiler pays. -Dtest.jvm.brief= runs them as applications run. The serial collector
       must leave no dead objects in place, because some tests measure the heap.
     -->
-    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:MetaspaceSize=256m</test.jvm.brief>
+    <test.jvm.brief>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</test.jvm.brief>
     <!-- For tests that need that compiler. With its usual inlining, compiling takes half of their processor time. -->
     <test.jvm.optimized>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=50</test.jvm.optimized>
-    <test.jvm.base>-Xmx1g ${test.jvm.native} ${test.jvm.pages} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>
+    <test.jvm.base>-Xmx1g ${test.jvm.native} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.base>
     <test.jvm>${test.jvm.base} ${test.jvm.brief}</test.jvm>
   </properties>
 

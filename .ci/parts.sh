@@ -98,7 +98,7 @@ lint_java() {
     quietly linters mvn -B -ntp -V -f .ci/linters.xml dependency:build-classpath -Dmdep.outputFile="$work/linters" "${versions[@]}" || return
     home=$(sed -n 's/^Maven home: //p' "$logs/linters.maven.log")
     _JAVA_OPTIONS="'-Djava.class.path=$(printf %s: "$home"/boot/*.jar)$(<"$work/linters")'" \
-        MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=50 -XX:+UseTransparentHugePages" \
+        MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=50" \
         quietly lint "$@"
 }
 

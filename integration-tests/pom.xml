@@ -15,7 +15,6 @@
   <description>The suites of whole trees and the contract of stores, over every engine on real servers.</description>
 
   <properties>
-    <module.awaited>archives</module.awaited>
     <!-- Several JVMs share the classes, each with servers of its own. The tests of this module wait for servers most of the time. -->
     <forks.own>3</forks.own>
     <forkCount>2</forkCount>
@@ -65,7 +64,7 @@
     <dependency>
       <!-- The archives and the jar that they are made from run as processes, and stay off the class path. -->
       <groupId>io.revtree</groupId>
-      <artifactId>${module.awaited}</artifactId>
+      <artifactId>archives</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -536,8 +535,6 @@
       <id>quick</id>
       <properties>
         <skipITs>${skipTests}</skipITs>
-        <!-- These tests need no archive, so they run beside those of the command line. -->
-        <module.awaited>revtree-bom</module.awaited>
         <suites.own>**/release/*IT.java</suites.own>
         <forks.own>2</forks.own>
       </properties>

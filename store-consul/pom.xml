@@ -122,20 +122,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Only for the order of the build: the core waits for that module too, and its compiler leaves a processor to these tests. -->
-      <id>quick</id>
-      <dependencies>
-        <dependency>
-          <groupId>io.revtree</groupId>
-          <artifactId>store-rocksdb</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>
