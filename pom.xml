@@ -131,9 +131,10 @@
     <version.testcontainers>2.0.5</version.testcontainers>
     <version.zjsonpatch>0.4.16</version.zjsonpatch>
 
-    <!-- Checks of the sources. Error Prone 2.42.0 is the last that runs on JDK 17, and NullAway 0.14.2 needs 17.0.19. -->
+    <!-- Checks of the sources. Error Prone 2.42.0 is the last that runs on JDK 17. -->
     <version.errorprone>2.42.0</version.errorprone>
-    <version.nullaway>0.14.1</version.nullaway>
+    <!-- 0.14 takes each element of a List<?> for nullable, and from 0.14.2 on needs JDK 17.0.19. -->
+    <version.nullaway>0.13.8</version.nullaway>
     <version.palantir-java-format>2.103.0</version.palantir-java-format>
 
     <!-- Plugins of the build. Later versions of flatten, license and protobuf need Maven 3.9; Debian 12 has 3.8.7. -->
