@@ -2,15 +2,17 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(sources modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
+full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
 container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
 verify() {
     local status=0
+    # The first caller builds the jar, and the others wait for it.
+    flock "$work/jars.lock" "$checkout/.ci/build-release" 0.4 "$work/jars"
     ln -sf "$PWD/target/verify.log" "$logs/$part.maven.log" # while it runs
     REVTREE_SKIPS=.ci/skips ./verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
-        "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
+        -Drevtree.it.jars="$work/jars" "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
     cp --remove-destination target/verify.log "$logs/$part.maven.log"
     cp target/tests.txt "$logs/$part.tests.txt"
     return "$status"
@@ -96,36 +98,29 @@ lint_java() {
     quietly linters mvn -B -ntp -V -f .ci/linters.xml dependency:build-classpath -Dmdep.outputFile="$work/linters" "${versions[@]}" || return
     home=$(sed -n 's/^Maven home: //p' "$logs/linters.maven.log")
     _JAVA_OPTIONS="'-Djava.class.path=$(printf %s: "$home"/boot/*.jar)$(<"$work/linters")'" \
-        MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=50 -XX:+UseTransparentHugePages" \
+        MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=50" \
         quietly lint "$@"
 }
 
 # The example service has a parent of its own, without these checks.
 checks=(mvn -B -ntp --fail-at-end -Pchecks -Denforcer.skip -pl '!:inventory-service')
 
-# lint NAMES: compiles all files with the compiler's warnings, and those whose names match also with Error Prone.
-lint() {
+# Compiles all files with the compiler's warnings and Error Prone, and lists the results for take_classes.
+part_lint() {
     clone_checkout "$work/lint"
     cd "$work/lint" || return
-    lint_java "${checks[@]}" -T1C -Dlint.classes="$1" test-compile
-}
-
-part_lint() {
-    local names
-    names=$(.ci/changed-classes)
-    lint "$names"
+    lint_java "${checks[@]}" -T1C test-compile
     find . -regextype egrep -regex '.*/target/((test-)?classes|generated-(test-)?sources)' -prune >"$work/compiled"
 }
 
 # The checks that need no build. Their priority is low, since nothing waits for them and they have no timeouts.
 part_style() {
-    local status=0 names
-    names=$(.ci/changed-classes)
+    local status=0
     clone_checkout "$work/style"
     cd "$work/style" || return
     renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
-    shellcheck verify .ci/{run,*.sh,changed-classes,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+    shellcheck verify .ci/{run,*.sh,build-release,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
         benchmarks/{run,compare,dogma,build.sh} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
@@ -133,7 +128,7 @@ part_style() {
     else
         echo "The workflows are not checked: actionlint is not installed."
     fi
-    quietly format "${checks[@]}" spotless:check -DspotlessFiles=".*/($names)[.]java" || status=1
+    quietly format "${checks[@]}" spotless:check || status=1
     return "$status"
 }
 
@@ -149,11 +144,6 @@ part_integration() {
     cd "$work/other/revtree" || return
     verify -Pci -pl integration-tests -am -Dmodules.tests.skip -Djar.tests.skip=false \
         -Drevtree.it.repository="$work/repository" -Darchives.platforms="linux-$(uname -m)"
-}
-
-part_sources() {
-    lint '.*'
-    quietly format "${checks[@]}" spotless:check
 }
 
 part_modules() {

@@ -15,7 +15,6 @@
   <description>The suites of whole trees and the contract of stores, over every engine on real servers.</description>
 
   <properties>
-    <module.awaited>archives</module.awaited>
     <!-- Several JVMs share the classes, each with servers of its own. The tests of this module wait for servers most of the time. -->
     <forks.own>3</forks.own>
     <forkCount>2</forkCount>
@@ -29,8 +28,6 @@
     <suites.short>**/PersistenceTest.java, **/LinearizabilityTest.java</suites.short>
     <!-- For every engine but Redis, which runs all suites: tests of features that each store implements differently. -->
     <suites.engine>**/TreeWithChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/PruningTest.java, **/ProcessFaultsTest.java, **/KilledHousekeeperTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.engine>
-    <!-- The same for Cassandra and PgBouncer, which take the longest. In the tier ci, TreeOnServersIT stands in for them. -->
-    <suites.slow>${suites.engine}</suites.slow>
     <!-- For the second client library of Redis: tests that together call every method of a store. -->
     <suites.client>**/TreeWithChildrenTest.java, **/RootWithoutChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.client>
     <!-- The contract of stores over TLS, which runs with the other suites of that topology. -->
@@ -67,7 +64,7 @@
     <dependency>
       <!-- The archives and the jar that they are made from run as processes, and stay off the class path. -->
       <groupId>io.revtree</groupId>
-      <artifactId>${module.awaited}</artifactId>
+      <artifactId>archives</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -203,12 +200,13 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.xolstice.maven.plugins</groupId>
+        <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>generate-test</id>
             <goals>
-              <goal>test-compile</goal>
+              <goal>generate-test</goal>
             </goals>
           </execution>
         </executions>
@@ -303,7 +301,7 @@
             <configuration>
               <reportNameSuffix>cassandra</reportNameSuffix>
               <includes>
-                <include>${suites.slow}</include>
+                <include>${suites.engine}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>cassandra</revtree.it.topology>
@@ -364,7 +362,7 @@
             <configuration>
               <reportNameSuffix>postgres-pgbouncer</reportNameSuffix>
               <includes>
-                <include>${suites.slow}</include>
+                <include>${suites.engine}</include>
               </includes>
               <systemPropertyVariables>
                 <revtree.it.topology>postgres-pgbouncer</revtree.it.topology>
@@ -537,8 +535,6 @@
       <id>quick</id>
       <properties>
         <skipITs>${skipTests}</skipITs>
-        <!-- These tests need no archive, so they run beside those of the command line. -->
-        <module.awaited>revtree-bom</module.awaited>
         <suites.own>**/release/*IT.java</suites.own>
         <forks.own>2</forks.own>
       </properties>
@@ -549,8 +545,6 @@
         <suites.own>**/*IT.java</suites.own>
         <suites.skip>${maven.test.skip}</suites.skip>
         <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/EventsTest.java</suites.engine>
-        <suites.all>${suites.engine}, **/PruningTest.java, **/ProcessFaultsTest.java, **/WriterProcessesTest.java</suites.all>
-        <suites.slow>NONE</suites.slow>
         <suites.client>NONE</suites.client>
         <suites.short>NONE</suites.short>
         <forkCount>1</forkCount>
