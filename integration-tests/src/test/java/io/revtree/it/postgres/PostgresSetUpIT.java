@@ -285,6 +285,33 @@ class PostgresSetUpIT {
         }
     }
 
+    @Test
+    void anotherAddressOfTheSameDatabaseIsAcceptedAsAfterAFailover() {
+        AtomicReference<String> address = new AtomicReference<>(url());
+        KvStore store = openOn(
+                () -> PlainPostgres.dataSource(String.valueOf(address.get())).getConnection());
+
+        address.set(url().replace("127.0.0.1", "127.1"));
+
+        assertWorks(store);
+    }
+
+    @Test
+    void aUserWhoMayNotIdentifyTheServerCanUseItsPool() {
+        String database = newDatabase();
+        run(
+                database,
+                "CREATE USER " + name + " PASSWORD 'x'; GRANT ALL ON SCHEMA public TO " + name
+                        + "; REVOKE ALL ON FUNCTION pg_control_system FROM PUBLIC");
+
+        assertWorks(openOn(() -> {
+            Connection connection =
+                    PlainPostgres.dataSource(as(name + ":x", database)).getConnection();
+            connection.setAutoCommit(false);
+            return connection;
+        }));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"SET search_path = ", "SET ROLE "})
     void aStoreStaysInItsSchemaWhenTheApplicationSelectsAnotherTenants(String select) throws SQLException {

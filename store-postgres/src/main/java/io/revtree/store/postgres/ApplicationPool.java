@@ -12,14 +12,16 @@ import org.postgresql.core.TransactionState;
 
 /**
  * The application's data source, which may be a proxy that joins the thread's transaction, or chooses a database for each thread. The
- * driver knows both without a round trip. Thread-safe.
+ * driver knows both without a round trip, as long as its URL stays the same. Thread-safe.
  */
 final class ApplicationPool implements ConnectionSource {
 
     private final DataSource source;
 
-    /** The driver's URL of the connection that opened the store. */
-    private volatile @Nullable String firstUrl;
+    /** The database in which the store was opened, with the last URL that led there. */
+    private record Home(String identity, String url) {}
+
+    private volatile @Nullable Home home;
 
     ApplicationPool(DataSource source) {
         this.source = source;
@@ -39,13 +41,34 @@ final class ApplicationPool implements ConnectionSource {
         }
         // Logins are rotated, but any other parameter may select the server, as that of a socket factory does.
         String url = String.valueOf(connection.getMetaData().getURL()).replaceAll("(?<=[?&])(user|password)=[^&]*", "");
-        String first = firstUrl;
-        if (first == null) {
-            firstUrl = url;
-        } else if (!first.equals(url)) {
-            throw new StoreException("the store was opened on " + shown(first)
-                    + ", but the DataSource lends a connection" + " with another URL, " + shown(url)
+        Home known = home;
+        if (known != null && known.url().equals(url)) {
+            return;
+        }
+        Home found = new Home(identityOf(connection, url), url);
+        if (known != null && !known.identity().equals(found.identity())) {
+            throw new StoreException("the store was opened on " + shown(known.url())
+                    + ", but the DataSource lends a connection to another database, " + shown(url)
                     + "; give each store the pool of one database, not a routing DataSource");
+        }
+        home = found;
+    }
+
+    /** Returns a name that a database shares only with its physical copies, since a failover can change the URL. Without the right, it is the URL. */
+    private static String identityOf(Connection connection, String url) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT system_identifier || '/' || current_database() FROM pg_control_system()")) {
+            row.next();
+            return row.getString(1);
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getSQLState()).matches("42...|0A000")) { // no right, or no such function
+                throw e;
+            }
+            if (!connection.getAutoCommit()) {
+                connection.rollback();
+            }
+            return url;
         }
     }
 

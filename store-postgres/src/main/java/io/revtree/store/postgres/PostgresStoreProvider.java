@@ -76,7 +76,7 @@ public final class PostgresStoreProvider implements KvStoreProvider {
     /**
      * Opens a store on the application's pool of connections, which stays open when the store is closed. The store borrows a connection for
      * each request, and never takes part in a transaction of the application. A request fails if its connection is within such a
-     * transaction, or has another JDBC URL than the first one.
+     * transaction, or leads to another database than the first one.
      *
      * @param url a URL without a server, such as {@code postgresql:?tree=inventory}. Its other options are {@code schema},
      *     {@code requestTimeout} and {@code pollInterval}
