@@ -108,6 +108,11 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
+      <!-- gRPC brings an older one than the core's Gson asks for. -->
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.revtree</groupId>
       <artifactId>config-persistence-tck</artifactId>
       <scope>test</scope>
