@@ -22,6 +22,7 @@ rules:
       - issuer: corp
         claims: {repository_id: "123"}
     write: ["/vlans/*"]
+  - {who: ["token:host-{name}"], drive: {agents: ["/devices/{name}"]}}
 protect:
   - {branch: main, paths: ["/cables/**"]}
   - {branch: "m*", paths: ["/limits"], approvals: 2}

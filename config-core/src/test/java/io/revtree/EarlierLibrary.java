@@ -1,5 +1,7 @@
 package io.revtree;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import io.revtree.store.KvStore;
 import java.io.File;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -21,9 +24,12 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An earlier release, run from its {@code revtree.jar} in {@code integration-tests/releases}: as a library that is called by
- * reflection, or as a {@link #commandLine command line}. It has the third-party libraries of the running test, and no class of this
- * build. A {@link KvStore} of this build can be an argument of any call, so both can work on one store in memory.
+ * An earlier release, run from its {@code revtree.jar}: as a library that is called by reflection, or as a
+ * {@link #commandLine command line}. It has the third-party libraries of the running test, and no class of this build. A
+ * {@link KvStore} of this build can be an argument of any call, so both can work on one store in memory.
+ *
+ * <p>From release 0.4 on, {@code .ci/build-release} builds the jar, and {@code -Drevtree.it.jars} names its folder. Without both, a
+ * test is skipped.
  */
 public final class EarlierLibrary extends URLClassLoader {
 
@@ -42,8 +48,8 @@ public final class EarlierLibrary extends URLClassLoader {
     }
 
     /**
-     * Returns the command that runs {@code revtree} of a release in a new JVM. It needs the libraries of {@code config-cli}. The jar has
-     * no protoc, so schemas are given as descriptor sets.
+     * Returns the command that runs {@code revtree} of a release in a new JVM. It needs the libraries of {@code config-cli}. The jars before
+     * 0.4 have no protoc, so their schemas are given as descriptor sets.
      */
     public static List<String> commandLine(String version, String... arguments) {
         Stream<String> java = Stream.of(
@@ -58,7 +64,7 @@ public final class EarlierLibrary extends URLClassLoader {
     }
 
     /** Returns whether an entry of a class path is a jar without files of Revtree. */
-    public static boolean isThirdParty(Path entry) {
+    private static boolean isThirdParty(Path entry) {
         if (!entry.toString().endsWith(".jar")) {
             return false;
         }
@@ -70,9 +76,16 @@ public final class EarlierLibrary extends URLClassLoader {
     }
 
     private static Stream<Path> classPath(String version) {
+        Path jar = RELEASES.resolve(version).resolve("revtree.jar");
+        if (Files.notExists(jar)) {
+            String built = System.getProperty("revtree.it.jars", "");
+            assumeFalse(
+                    built.isEmpty(),
+                    "the release is not built; run .ci/build-release " + version + " integration-tests/releases");
+            jar = Path.of(built, version, "revtree.jar");
+        }
         try {
-            Path jar = RELEASES.resolve(version).resolve("revtree.jar").toRealPath();
-            return Stream.concat(Stream.of(jar), THIRD_PARTY.stream());
+            return Stream.concat(Stream.of(jar.toRealPath()), THIRD_PARTY.stream());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,22 +1,27 @@
 package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
+import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line of an earlier release, in a JVM of its own, works with the stores and the server of this build. */
 @Tag("ci")
@@ -49,7 +54,7 @@ class EarlierCommandLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.2, 1", "0.3, 2"})
+    @CsvSource({"0.2, 1", "0.3, 2", "0.4, 2"})
     void itSharesAStore(String version, int formatVersion) throws Exception {
         CommandLineRun revtree = createTree(formatVersion);
         Map<String, String> environment = Map.of("REVTREE_STORE", "rocksdb:" + revtree.store());
@@ -60,8 +65,9 @@ class EarlierCommandLineTest {
         assertThat(revtree.run("verify").code()).isZero();
     }
 
-    @Test
-    void itRevealsTheSecretsAndKeepsTheRulesOfThisBuild() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3", "0.4"})
+    void itRevealsTheSecretsAndKeepsTheRulesOfThisBuild(String version) throws Exception {
         CommandLineRun revtree = createTree(2);
         String key = folder.resolve("key").toString();
         assertThat(revtree.run("keygen", key).code()).isZero();
@@ -78,16 +84,117 @@ class EarlierCommandLineTest {
         Map<String, String> environment =
                 Map.of("REVTREE_STORE", "rocksdb:" + revtree.store(), "REVTREE_KEY_FILE", key);
 
-        assertThat(run("0.3", environment, "get", "/devices/a", "--reveal")).contains("hunter2");
+        assertThat(run(version, environment, "get", "/devices/a", "--reveal")).contains("hunter2");
         ProgramRun refused = ProgramRun.of(
-                folder, EarlierLibrary.commandLine("0.3", "add", "/devices", "id=b", "vlan=5"), environment);
+                folder, EarlierLibrary.commandLine(version, "add", "/devices", "id=b", "vlan=5"), environment);
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.err()).contains("violation");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = "0.4")
+    void itMergesAcrossAMigrationOfThisBuild(String version) throws Exception {
+        CommandLineRun revtree = createTree(2);
+        assertThat(revtree.run("branch", "older").code()).isZero();
+        revtree.run("add", "/devices", "id=b", "vlan=5", "--branch=older").commit();
+        assertThat(revtree.run("migrate", "--schema=" + folder.resolve("network.proto"), "--map=Device.vlan:5=50")
+                        .code())
+                .isZero();
+
+        run(version, Map.of("REVTREE_STORE", "rocksdb:" + revtree.store()), "merge", "older");
+
+        revtree.run("get", "/devices/b", "--field=vlan").prints("50");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "0.4")
+    void itsAgentGetsCallsFromTheServer(String version) throws Exception {
+        CommandLineRun revtree = createTreeForAgents();
+        try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
+                ConfigRoot root = ConfigRoot.load(store);
+                RevtreeServer server = TestServers.builder(root)
+                        .tokens(new TokenFile(folder.resolve("tokens")))
+                        .port(0)
+                        .start()) {
+            String url = "http://" + server.uri().getAuthority();
+            Process agent = start(version, agent(url));
+            try {
+                assertChangesArrive(revtree, url);
+            } finally {
+                agent.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "0.4")
+    void itsServerWorksForTheAgentAndTheCommandsOfThisBuild(String version) throws Exception {
+        CommandLineRun revtree = createTreeForAgents();
+        Process server = start(
+                version,
+                "serve",
+                "--listen=0",
+                "--store=rocksdb:" + revtree.store(),
+                "--tokens=" + folder.resolve("tokens"));
+        try {
+            String url = "http://" + URI.create(server.inputReader().readLine()).getAuthority();
+            try (RunningCommand agent = revtree.start(agent(url))) {
+                agent.awaitPrinted("applied");
+                assertChangesArrive(revtree, url);
+            }
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    private CommandLineRun createTreeForAgents() throws IOException {
+        CommandLineRun revtree = createTree(2).with("STATE_DIRECTORY", folder.toString());
+        revtree.file("token", new TokenFile(folder.resolve("tokens")).add("anna", Role.ADMIN));
+        assertThat(revtree.run("reconcile", "web", "/devices/*", "--agents").code())
+                .isZero();
+        return revtree;
+    }
+
+    private String[] agent(String url) {
+        return through(url, "agent", "web", "/devices/a", "--fall-back=10m", "--out=" + folder.resolve("a.yaml"));
+    }
+
+    private String[] through(String url, String... command) {
+        return Stream.concat(
+                        Stream.of(command), Stream.of("--server=" + url, "--token-file=" + folder.resolve("token")))
+                .toArray(String[]::new);
+    }
+
+    private void assertChangesArrive(CommandLineRun revtree, String url) {
+        for (int vlan : List.of(6, 7)) {
+            String commit = revtree.run(through(url, "set", "/devices/a", "vlan=" + vlan))
+                    .out()
+                    .strip();
+            CommandLineRun.Result status =
+                    revtree.run(through(url, "status", "web", "--wait=" + commit, "--timeout=2m"));
+            assertThat(status.code())
+                    .as("%s%n%s", status, contentOf(folder.resolve("err").toFile()))
+                    .isZero();
+            assertThat(folder.resolve("a.yaml")).content().contains("vlan: " + vlan);
+        }
+    }
+
+    private Process start(String version, String... arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(EarlierLibrary.commandLine(version, arguments));
+        builder.environment().keySet().removeIf(name -> name.startsWith("REVTREE_"));
+        builder.environment().put("STATE_DIRECTORY", folder.toString());
+        return builder.redirectError(folder.resolve("err").toFile()).start();
+    }
+
     /** Release 0.2 has no {@code --server}. */
     @ParameterizedTest
-    @CsvSource({"0.2, 1, --store, http", "0.3, 2, --store, https", "0.3, 2, --server, http"})
+    @CsvSource({
+        "0.2, 1, --store, http",
+        "0.3, 2, --store, https",
+        "0.3, 2, --server, http",
+        "0.4, 2, --store, http",
+        "0.4, 2, --server, http"
+    })
     void itWorksThroughTheServer(String version, int formatVersion, String option, String scheme) throws Exception {
         CommandLineRun revtree = createTree(formatVersion);
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));

@@ -29,6 +29,11 @@ public record EarlierRelease(Path folder) {
         }
     }
 
+    /** Returns the releases that have agents and notifications: 0.4 and later. */
+    static List<EarlierRelease> withAgents() throws IOException {
+        return all().stream().skip(3).toList();
+    }
+
     public static EarlierRelease of(String version) {
         return new EarlierRelease(ALL.resolve(version));
     }

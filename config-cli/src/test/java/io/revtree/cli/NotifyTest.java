@@ -182,10 +182,11 @@ class NotifyTest {
                 .fails(2, "read-only");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3", "0.4"})
     @Tag("ci")
-    void theBrakesOfAnEarlierReleaseAreSentAndItsUpkeepLosesNothing() throws Exception {
-        try (EarlierLibrary earlier = new EarlierLibrary("0.3");
+    void theBrakesOfAnEarlierReleaseAreSentAndItsUpkeepLosesNothing(String version) throws Exception {
+        try (EarlierLibrary earlier = new EarlierLibrary(version);
                 AutoCloseable old = (AutoCloseable) earlier.callStatic("ConfigRoot", "load", store)) {
             TestServers.builder(root).notifications(receiver("brake")).start().close();
             Object push = earlier.callStatic(

@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,14 +12,26 @@ import org.junit.jupiter.api.io.TempDir;
 /** Records the command line of a release. It runs only on request, as {@code integration-tests/releases/README.md} describes. */
 class ReleaseRecorder {
 
+    /** The events that wait in the saved tree: a commit, six of proposals, a rollback, two halts, and a brake for both receivers. */
+    private static final int NOTIFICATIONS = 12;
+
     @TempDir
     private Path folder;
 
     private final EarlierRelease release = EarlierRelease.of(System.getProperty("revtree.it.release", "next"));
 
     @Test
-    void recordsTheClasses() throws IOException {
-        ReleaseJar.write(System.getProperty("java.class.path"), release.folder().resolve("revtree.jar"));
+    void recordsTheFilesOfAgents() throws IOException {
+        SavedAgents.create(folder, release);
+    }
+
+    @Test
+    void recordsTheNotifications() throws IOException {
+        Files.write(
+                release.folder().resolve("notifications.txt"),
+                EarlierNotificationsTest.deliver(release, NOTIFICATIONS, folder).stream()
+                        .map(JsonObject::toString)
+                        .toList());
     }
 
     @Test

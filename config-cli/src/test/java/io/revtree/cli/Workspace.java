@@ -15,7 +15,6 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -54,12 +53,8 @@ final class Workspace {
 
     /** Returns a copy of the workspace that a release saved. */
     static Workspace unpack(EarlierRelease release, Path folder) throws IOException {
-        Workspace copy = new Workspace(folder);
-        for (Map.Entry<String, byte[]> file :
-                ZipFiles.read(release.folder().resolve(FILE)).entrySet()) {
-            Files.write(copy.privateFile(file.getKey()), file.getValue());
-        }
-        return copy;
+        ZipFiles.unpack(release.folder().resolve(FILE), folder);
+        return new Workspace(folder);
     }
 
     /** Fills a folder by commands of this build, and saves it for a release. */
@@ -73,8 +68,9 @@ final class Workspace {
     }
 
     private void createTree() throws IOException {
-        for (String name : List.of("lab.proto", "lab.yaml", "access.yaml", "driver.sh", "observer.sh", "editor.sh")) {
-            Files.writeString(privateFile(name), CommandLineRun.resource("release/" + name));
+        for (String name :
+                List.of("lab.proto", "lab.yaml", "access.yaml", "driver.sh", "observer.sh", "check.sh", "editor.sh")) {
+            Files.writeString(ZipFiles.privateFile(folder.resolve(name)), CommandLineRun.resource("release/" + name));
         }
         revtree.file("spare.pub", succeed("keygen ./spare.key").out());
         succeed("keygen ./lab.key");
@@ -86,6 +82,8 @@ final class Workspace {
                 "reconcile push /switches/* --refs --read /dns --key-file ./lab.key --instance first -- ./driver.sh",
                 2);
         succeed("set /profiles/spare vlan=31 --propose --author anna -m renumber");
+        revtree.file("next/lab.proto", read("lab.proto").replace("string owner = 4;", "reserved 4;"));
+        succeed("migrate --schema ./next/lab.proto --drop Lab.owner --propose --author anna -m disown");
     }
 
     private void createFiles() throws IOException {
@@ -111,6 +109,14 @@ final class Workspace {
         succeed("export --dir ./shared --split /profiles/* --format json");
         replace("shared/profiles/guest.json", "\"vlan\": 20", "\"vlan\": 21");
 
+        revtree.file("profiles.csv", "Name;VLAN;Remark\nlab;50;new\nstaff;60;\n");
+
+        // The schema of this store has the spelling of existing files.
+        revtree.file("hosts/h1.yaml", "host-name: one\nmaxSize: 9007199254740993\nntp: [a, b]\n");
+        revtree.file("inferred.proto", succeed("infer ./hosts").out());
+        succeed("init --schema ./inferred.proto --root config.Root --store rocksdb:./inferred");
+        succeed("import ./hosts /hosts -m import --store rocksdb:./inferred");
+
         keepEdit("/dns", "s/lab.example/kept.example/", "kept.json");
         keepEdit("/switches/a", "s/revtree:sealed:[^\"]*/from-an-editor/", "locked.json");
         LoginFile login = loginFile();
@@ -126,12 +132,6 @@ final class Workspace {
         if (kept.group(2) != null) {
             revtree.file(name + ".key", kept.group(2));
         }
-    }
-
-    private Path privateFile(String name) throws IOException {
-        return Files.setPosixFilePermissions(
-                revtree.file(name, ""),
-                PosixFilePermissions.fromString(name.endsWith(".sh") ? "rwx------" : "rw-------"));
     }
 
     private void replace(String name, String old, String replacement) throws IOException {

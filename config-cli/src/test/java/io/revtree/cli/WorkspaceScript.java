@@ -30,9 +30,21 @@ import java.util.stream.Stream;
  */
 final class WorkspaceScript implements AutoCloseable {
 
-    /** Members of which only the type is promised: sentences for people, and figures that depend on the clock. */
-    private static final Set<String> FREE =
-            Set.of("message", "reason", "error", "paused", "why_not_approve", "why_not_land", "number", "left");
+    /** Members of which only the type is promised: sentences for people, random ids, and figures that depend on the clock. */
+    private static final Set<String> FREE = Set.of(
+            "message",
+            "reason",
+            "error",
+            "paused",
+            "halted",
+            "held",
+            "text",
+            "why_not_approve",
+            "why_not_land",
+            "number",
+            "left",
+            "revision",
+            "transaction");
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern CHANGE = Pattern.compile("(?m)^change ([0-9a-f]{64})$");

@@ -5,6 +5,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +32,20 @@ final class ZipFiles {
             }
         }
         return files;
+    }
+
+    static void unpack(Path archive, Path folder) throws IOException {
+        for (Map.Entry<String, byte[]> file : read(archive).entrySet()) {
+            Files.write(privateFile(folder.resolve(file.getKey())), file.getValue());
+        }
+    }
+
+    /** Creates a file for its owner alone, as keys and tokens require. A script is executable. */
+    static Path privateFile(Path file) throws IOException {
+        Files.createDirectories(file.getParent());
+        return Files.setPosixFilePermissions(
+                Files.createFile(file),
+                PosixFilePermissions.fromString(file.toString().endsWith(".sh") ? "rwx------" : "rw-------"));
     }
 
     static void write(Path archive, SortedMap<String, byte[]> files) throws IOException {

@@ -3,3 +3,4 @@ profiles: [{name: guest, vlan: 20}, {name: office, vlan: 10}, {name: spare, vlan
 switches:
   - {name: a, profile: office, password: hunter2, site: Faro, mtu: 1500, serial_no: 7, ports: [{port_no: 1, profile: voice}]}
   - {name: b, profile: guest, password: swordfish}
+owner: anna

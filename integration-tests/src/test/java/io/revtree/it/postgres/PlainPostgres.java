@@ -15,7 +15,7 @@ public final class PlainPostgres {
 
     private PlainPostgres() {}
 
-    static PGSimpleDataSource dataSource(String url) {
+    public static PGSimpleDataSource dataSource(String url) {
         StoreUrl parsed = StoreUrl.parse(url);
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl("jdbc:postgresql://" + parsed.hosts(5432).get(0) + parsed.path() + "?sslmode=disable");

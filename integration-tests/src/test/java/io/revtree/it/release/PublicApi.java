@@ -54,8 +54,8 @@ final class PublicApi {
             RevtreeMetrics.class,
             ConfigChanged.class);
 
-    /** The service, the server's inner packages, and its generated code, whose source {@link GrpcServices} holds. */
-    private static final String INTERNAL = "io/revtree/(v1|server/[a-z]+|service)/.*";
+    /** The service, the inner packages of server and reconciler, and the generated code whose source {@link GrpcServices} holds. */
+    private static final String INTERNAL = "io/revtree/(v1|server/[a-z]+|service|reconciler/internal)/.*";
 
     /** The only promised classes of {@code config-service}: programs pass them to the builder of the server. */
     private static final String POLICY = "io/revtree/service/access/(AccessPolicy|Grant|Identity|Protection)[.$].*";
@@ -79,8 +79,8 @@ final class PublicApi {
     static Map<String, byte[]> signatures(Map<String, byte[]> classes) {
         Predicate<String> exported = exported(classes.get(MODULE));
         Map<String, byte[]> signatures = new TreeMap<>();
-        classes.forEach((file, content) -> {
-            if (exported.test(file) && isVisible(new ClassReader(content).getAccess())) {
+        classes.keySet().forEach(file -> {
+            if (exported.test(file) && canBeNamed(file, classes)) {
                 add(file, classes, signatures);
             }
         });
@@ -97,6 +97,15 @@ final class PublicApi {
                 .map(export -> export.source().replace('.', '/'))
                 .toList();
         return file -> packages.contains(file.substring(0, Math.max(0, file.lastIndexOf('/'))));
+    }
+
+    /** Returns whether a class is visible, and so are those that enclose it. */
+    private static boolean canBeNamed(String file, Map<String, byte[]> classes) {
+        byte[] content = classes.get(file);
+        int nested = file.lastIndexOf('$');
+        return content != null
+                && isVisible(new ClassReader(content).getAccess())
+                && (nested < 0 || canBeNamed(file.substring(0, nested) + SUFFIX, classes));
     }
 
     private static boolean isVisible(int access) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jose.JOSEException;
 import io.revtree.ConfigRoot;
 import io.revtree.it.release.program.SampleProgram;
+import io.revtree.it.release.program.Site;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
@@ -49,7 +50,14 @@ class ReleaseRecorder {
             "tags/~deadline/.+/since",
             "tags/~deadline/.+/merged",
             "leases/reconciler/.+",
-            "leases/deadlines");
+            "leases/deadlines",
+            "leases/session/.+",
+            "leases/notify/[^/]+",
+            "leases/notify/.+/commit-.+",
+            "leases/notify/.+/proposal",
+            "leases/notify/.+/rollback",
+            "leases/notify/.+/halt",
+            "leases/notify/.+/brake");
 
     private final Release release = Release.of(System.getProperty("revtree.it.release", "next"));
 
@@ -71,7 +79,18 @@ class ReleaseRecorder {
             release.writeLines("program.txt", new SampleProgram().run(store, keys));
             release.write(Release.KEYS, Files.readAllBytes(keys));
             Clock earlier = Clock.offset(Release.CLOCK, Duration.ofMinutes(-20));
-            ServerRecorder.propose(release, store, earlier, folder);
+            try (ConfigRoot root =
+                    ConfigRoot.builder(store).author("bob").clock(earlier).load(Site.getDefaultInstance())) {
+                UnfinishedRollouts rollouts = new UnfinishedRollouts(root);
+                ServerRecorder.deliverHalt(release, root, store, rollouts::leaveRefused, folder);
+                // The events from here on wait for their delivery.
+                rollouts.leaveUnhealthy();
+                rollouts.leaveStopped();
+                rollouts.leaveBraked();
+                rollouts.leaveOpen();
+                rollouts.leaveForAgents();
+            }
+            ServerRecorder.addServerRecords(release, store, earlier, folder);
             InterruptedWork.leave(store, earlier);
             try (ConfigRoot root = release.builder(store, folder).load()) {
                 release.writeLines("history.txt", TreeRecord.history(root));

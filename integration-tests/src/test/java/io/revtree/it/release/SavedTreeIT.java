@@ -56,10 +56,16 @@ class SavedTreeIT {
         return treesOf(release -> release.isAtLeast("0.3"));
     }
 
+    Stream<Arguments> treesWithRolloutsAndMigrations() {
+        return treesOf(release -> release.isAtLeast("0.4"));
+    }
+
     private Stream<Arguments> treesOf(Predicate<Release> wanted) {
         return Release.all().stream()
                 .filter(wanted)
-                .flatMap(release -> engines().stream().map(engine -> Arguments.of(release, engine)));
+                .flatMap(release -> engines().stream()
+                        .filter(engine -> release.isAtLeast(engine.firstRelease()))
+                        .map(engine -> Arguments.of(release, engine)));
     }
 
     @ParameterizedTest(name = "{0}, {1}: every branch, tag and commit is there with its content")
@@ -146,6 +152,38 @@ class SavedTreeIT {
             assertThat(store.listRefs("heads/")).containsKey("heads/~unknown");
             assertThat(store.listRefs("heads/.writers-")).isEmpty();
             finishWork(release, store, folder);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}, {1}: open roll-outs go on, and halts hold until they are ended")
+    @MethodSource("treesWithRolloutsAndMigrations")
+    void savedRolloutsAreCarriedOn(Release release, TreeBackup engine) {
+        try (KvStore store = engine.open(release);
+                ConfigRoot root = ConfigRoot.builder(store).clock(Release.CLOCK).load(Site.getDefaultInstance())) {
+            SavedRollouts rollouts = new SavedRollouts(root);
+            rollouts.finishTheOpenOnes();
+            rollouts.correctTheHaltedOne("refused");
+            rollouts.correctTheHaltedOne("unhealthy");
+            rollouts.passTheStoppedOne();
+            assertThat(root.verify().faults()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest(name = "{0}, {1}: its migrations convert the edits of an older branch")
+    @MethodSource("treesWithRolloutsAndMigrations")
+    void savedMigrationsConvertOlderEdits(Release release, TreeBackup engine) {
+        try (KvStore store = engine.open(release);
+                ConfigRoot root = ConfigRoot.builder(store)
+                        .clock(Release.CLOCK)
+                        .branch("migrated")
+                        .load()) {
+            root.merge("unmigrated");
+
+            assertThat(root.getField("/profiles/gold", "frame").value()).isEqualTo(9_200L);
+            assertThat(root.getField("/devices/d1", "routes[name=east].metric").value())
+                    .isEqualTo("7");
+            assertThat(root.getField("/racks/r9", "feed").value()).isEqualTo("mains");
+            assertThat(root.head().schema().root().findFieldByName("contact")).isNull();
         }
     }
 

@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.Commit;
 import io.revtree.ConfigRoot;
+import io.revtree.it.stand.Eventually;
 import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
@@ -35,7 +36,7 @@ import java.util.regex.Pattern;
 final class ServedRelease implements AutoCloseable {
 
     private static final Pattern PLACEHOLDER =
-            Pattern.compile("<(id|transaction|etag|change|schema|sealed|login) ?([^>]*)>");
+            Pattern.compile("<(id|transaction|etag|change|schema|sealed|call|login) ?([^>]*)>");
     private static final Pattern ETAG = Pattern.compile("\"(?:ETag|etag)\":(\"(?:[^\"\\\\]|\\\\.)*\")");
     private static final Pattern SENT_BACK = Pattern.compile("\"@?(change|schema|sealed)(?:_id)?\":\"([^\"]+)\"");
 
@@ -73,6 +74,10 @@ final class ServedRelease implements AutoCloseable {
             builder.access(AccessFile.open(release.folder().resolve("access.yaml"), root));
         }
         server = builder.start();
+        Eventually.holds(
+                "the server runs the reconcilers for agents",
+                () -> root.reconcilers().list().stream()
+                        .allMatch(status -> status.notFetched() == null || status.instance() != null));
     }
 
     /** Starts the server for a conversation, with the access file if the name of the conversation says so. */
@@ -131,6 +136,11 @@ final class ServedRelease implements AutoCloseable {
                     .replace(commits.get(i).transactionId().toString(), "<transaction " + (i + 1) + ">");
         }
         JsonElement answer = JsonParser.parseString(text);
+        if (answer.getAsJsonObject().get("body") instanceof JsonObject call
+                && call.has("wanted")
+                && call.has("number")) {
+            received.put("call", call.get("number").getAsString());
+        }
         JsonComparison.hideProse(answer);
         JsonComparison.free(answer, request.free());
         JsonObject exchange = new JsonObject();

@@ -13,15 +13,24 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.sun.net.httpserver.HttpServer;
+import io.revtree.ConfigRoot;
+import io.revtree.it.stand.Eventually;
+import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
+import io.revtree.server.login.TokenList;
 import io.revtree.store.KvStore;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +45,8 @@ final class ServerRecorder {
     /** Writes the files that the server and its clients need to start. */
     static void recordCallers(Release release, Path folder) throws IOException, JOSEException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
+        TokenList expiring = new TokenList(folder.resolve("tokens"), Release.CLOCK);
+        Duration century = Duration.ofDays(36_500);
         ECKey issuer = new ECKeyGenerator(Curve.P_256).keyID("corp").generate();
         release.writeLines(
                 "callers.txt",
@@ -45,6 +56,12 @@ final class ServerRecorder {
                         "ida " + tokens.add("Ida Müller", Role.ADMIN),
                         "tom " + tokens.add("tom", Role.WRITE),
                         "zoe " + tokens.add("zoe", Role.WRITE),
+                        "d3 " + tokens.add("host-d3", Role.READ),
+                        "replaced " + tokens.add("ci", Role.WRITE),
+                        "expiring " + expiring.add("ci", Role.READ, century, century),
+                        "expired "
+                                + new TokenList(folder.resolve("tokens"), () -> Instant.parse("2020-01-01T00:00:00Z"))
+                                        .add("former", Role.READ, Duration.ofDays(1), Duration.ZERO),
                         "gil " + issue(issuer, "gil", "teams", List.of("reviewers")),
                         "uma " + issue(issuer, "uma", "teams", List.of("guests")),
                         "job " + issue(issuer, "job", "repository_id", "123")));
@@ -65,16 +82,46 @@ final class ServerRecorder {
         return token.serialize();
     }
 
-    /** Adds proposals to the tree that will be saved. The library has no API for them. */
-    static void propose(Release release, KvStore store, Clock clock, Path folder)
+    /** Adds receivers of notifications to the tree that will be saved, and delivers one halt to them. */
+    @SuppressWarnings("try") // the server only has to run
+    static void deliverHalt(Release release, ConfigRoot root, KvStore store, Runnable halt, Path folder)
+            throws IOException {
+        release.write("notify.yaml", Files.readAllBytes(SCRIPTS.resolve("notify.yaml")));
+        HttpServer inbox = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        inbox.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(204, -1);
+            }
+        });
+        for (String receiver : List.of("program", "chat")) {
+            Files.writeString(
+                    folder.resolve(receiver + ".url"),
+                    "http://localhost:" + inbox.getAddress().getPort());
+        }
+        inbox.start();
+        try (RevtreeServer server = RevtreeServer.builder(root)
+                .port(0)
+                .notifications(release.privateCopy("notify.yaml", folder))
+                .start()) {
+            String position = "leases/notify/program/halt";
+            byte[] before = store.readRef(position);
+            halt.run();
+            Eventually.holds("the halt is delivered", () -> !Arrays.equals(before, store.readRef(position)));
+        } finally {
+            inbox.stop(0);
+        }
+    }
+
+    /** Adds proposals, calls of agents and a session to the tree that will be saved. The library has no API for them. */
+    static void addServerRecords(Release release, KvStore store, Clock clock, Path folder)
             throws IOException, InterruptedException {
         try (ServedRelease server = new ServedRelease(release, store, clock, true, folder);
                 Client client = server.client("http")) {
-            for (String line : script("proposals")) {
+            for (String line : script("saved-tree")) {
                 JsonObject exchange = server.exchange(client, line);
                 assertThat(exchange.getAsJsonObject("answer").get("status").getAsInt())
                         .as("%s", exchange)
-                        .isBetween(200, 201);
+                        .isBetween(200, 204);
             }
         }
     }

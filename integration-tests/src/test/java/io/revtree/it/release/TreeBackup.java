@@ -17,11 +17,21 @@ interface TreeBackup {
     /** Returns the backup of each persistent engine. */
     static List<TreeBackup> all() {
         return List.of(
-                new RocksDbBackup(), new RedisBackup(), new EtcdBackup(), new ConsulBackup(), new CassandraBackup());
+                new RocksDbBackup(),
+                new RedisBackup(),
+                new EtcdBackup(),
+                new ConsulBackup(),
+                new CassandraBackup(),
+                new PostgresBackup());
     }
 
     /** Returns the name of its file in the folder of a release. */
     String file();
+
+    /** Returns the first release that has the engine. */
+    default String firstRelease() {
+        return "0.1";
+    }
 
     /**
      * Returns the URL of a tree.

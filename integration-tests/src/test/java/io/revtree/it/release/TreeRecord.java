@@ -8,6 +8,7 @@ import io.revtree.folder.FolderStatus;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
+import io.revtree.status.Rollouts;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.store.BlobId;
@@ -91,6 +92,10 @@ final class TreeRecord {
                 status.paused() != null,
                 status.lastSeen(),
                 status.problem()));
+        Rollouts rollouts = status.rollouts();
+        if (rollouts != null) {
+            lines.add(line("  waves", rollouts.policy(), rollouts.halted() == null ? "open" : "halted"));
+        }
         for (TargetStatus target : all.targets(status.name(), TargetQuery.ALL)) {
             lines.add(line(
                     "  target",

@@ -26,6 +26,9 @@ import io.revtree.folder.PreparedApply;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.status.Deadline;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.Rollout;
+import io.revtree.status.Rollouts;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.store.KvStore;
@@ -41,11 +44,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of {@link SampleProgram} that needs format version 2: rules, secrets, deep merges, folders, reconcilers and
- * deadlines. It leaves work unfinished, so that later releases can be tested on carrying it on.
+ * The part of {@link SampleProgram} that needs format version 2: rules, secrets, deep merges, folders, reconcilers,
+ * waves and deadlines. It leaves work unfinished, so that later releases can be tested on carrying it on.
  */
 final class FleetProgram {
 
@@ -83,8 +87,16 @@ final class FleetProgram {
             expect(root);
             reconcile(root);
             findDrift(root);
+            rollOut(root);
             leaveWaiting(root);
             tell("sound with records", root.verify().isSound());
+        }
+        try (ConfigRoot root = ConfigRoot.builder(store)
+                .author("bob")
+                .clock(clock)
+                .commitTimeout(PATIENCE)
+                .load()) {
+            MigrationProgram.run(root, lines);
         }
     }
 
@@ -335,6 +347,45 @@ final class FleetProgram {
         }
         root.reconcilers().pause("audit", "carol");
         tell("paused", root.reconcilers().status("audit").paused() != null);
+    }
+
+    /** Brings a change to a canary, and steers it to the other devices. */
+    private void rollOut(ConfigRoot root) {
+        ConfigBranch staged = root.branch("staged", "first key");
+        Reconcilers all = root.reconcilers();
+        Reconciler.Builder<Device> builder = Reconciler.builder(root, "staged", "/devices/*", Device.class)
+                .branch("staged")
+                .instance("sample")
+                .timeout(PATIENCE)
+                .collectGarbage(false);
+        try (Reconciler plain = builder.start(target -> {})) {
+            await(() -> plain.isActive() && all.status("staged").hasArrived());
+        }
+        staged.transactVoid(tx -> List.of("d2", "d3", "d4").forEach(id -> tx.setField("/devices/" + id, "vlan", 100)));
+        Supplier<Rollouts> rollouts =
+                () -> Objects.requireNonNull(all.status("staged").rollouts());
+        try (Reconciler waves = builder.waves("1,100%")
+                .waveBy("profile")
+                .soak(Duration.ZERO)
+                .tolerate(1)
+                .waveTimeout(HALF_A_DAY)
+                .window("08:00-20:00 UTC")
+                .check(targets -> {
+                    if (targets.size() == 1) {
+                        throw new IOException("the canary is silent");
+                    }
+                })
+                .start(target -> {})) {
+            await(() -> waves.isActive() && rollouts.get().halted() != null);
+            Rollout halted = rollouts.get().open().get(0);
+            tell(
+                    "wave " + halted.wave(),
+                    halted.phase() + ", held " + rollouts.get().held());
+            all.passWave("staged", halted.number(), halted.wave());
+            await(() -> all.status("staged").hasArrived());
+        }
+        tell("rolled out", states(root, "staged"));
+        all.forget("staged");
     }
 
     private static List<TargetStatus.State> states(ConfigRoot root, String reconciler) {

@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Sample application that uses every feature of the starter, and shows the results over HTTP. */
 @EnableAutoConfiguration
 @RestController
-@Import(AccountController.class)
+@Import({AccountController.class, WaveController.class})
 public class SampleApplication {
 
     private final ConfigRoot root;

@@ -1,0 +1,106 @@
+package io.revtree.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.ConfigRoot;
+import io.revtree.it.release.program.Device;
+import io.revtree.it.stand.Eventually;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.status.DeadlineStatus;
+import io.revtree.status.Rollout;
+import io.revtree.status.Rollouts;
+import io.revtree.status.TargetStatus;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Carries on the roll-outs that {@link UnfinishedRollouts} left in a saved tree. It checks what devices get, and not in which wave. */
+final class SavedRollouts {
+
+    private final ConfigRoot root;
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+
+    SavedRollouts(ConfigRoot root) {
+        this.root = root;
+    }
+
+    void finishTheOpenOnes() {
+        try (Reconciler byStoredPolicy = start(UnfinishedRollouts.reconciler(root, "open"))) {
+            Eventually.holds(
+                    "a wave soaks",
+                    () -> byStoredPolicy.isActive()
+                            && rollouts("open").open().stream()
+                                    .anyMatch(rollout -> rollout.phase() == Rollout.Phase.SOAKING));
+        }
+        assertThat(rollouts("open").held()).isPositive();
+        assertThat(root.confirmations().status("open~1").state()).isEqualTo(DeadlineStatus.State.WAITING);
+        try (Reconciler open = startWithoutSoak("open")) {
+            awaitEnd(open);
+            Eventually.holds(
+                    "the commit is confirmed",
+                    () -> root.confirmations().status("open~1").state() == DeadlineStatus.State.CONFIRMED);
+        }
+        assertCalls("d3: 2", "d4: 2 gold");
+    }
+
+    void correctTheHaltedOne(String name) {
+        try (Reconciler halted = startWithoutSoak(name)) {
+            assertHaltHolds(name);
+            UnfinishedRollouts.setVlans(root.branch(name), 3);
+            awaitEnd(halted);
+        }
+        assertCalls("d1: 3", "d2: 3", "d3: 3", "d4: 3");
+    }
+
+    void passTheStoppedOne() {
+        try (Reconciler stopped = startWithoutSoak("stopped")) {
+            assertHaltHolds("stopped");
+            Rollout rollout = rollouts("stopped").open().get(0);
+            root.reconcilers().passWave("stopped", rollout.number(), rollout.wave());
+            awaitEnd(stopped);
+        }
+        assertCalls("d2: 2", "d3: 2");
+    }
+
+    /** The call for a freed device shows that the reconciler has had its chance to call the others. */
+    private void assertHaltHolds(String name) {
+        assertThat(root.reconcilers().free(name, "/devices/d4").freed()).isOne();
+        Eventually.holds("the freed device is applied", () -> target(name, "d4").state() == TargetStatus.State.APPLIED);
+        assertThat(rollouts(name).halted()).isNotNull();
+        assertThat(target(name, "d3").held()).isNotNull();
+        assertCalls("d4: 2");
+    }
+
+    private Reconciler startWithoutSoak(String name) {
+        return start(UnfinishedRollouts.reconciler(root, name)
+                .waves(UnfinishedRollouts.WAVES)
+                .check(targets -> {}));
+    }
+
+    private Reconciler start(Reconciler.Builder<Device> builder) {
+        return builder.start(target -> {
+            Device wanted = target.wanted();
+            calls.add((wanted.getId() + ": " + wanted.getVlan() + " " + wanted.getProfile()).strip());
+        });
+    }
+
+    private void awaitEnd(Reconciler running) {
+        Eventually.holds("the roll-outs of " + running.name() + " end", () -> {
+            assertThat(rollouts(running.name()).open()).isEmpty();
+            return root.reconcilers().status(running.name()).hasArrived();
+        });
+    }
+
+    private void assertCalls(String... expected) {
+        assertThat(calls).containsExactlyInAnyOrder(expected);
+        calls.clear();
+    }
+
+    private Rollouts rollouts(String name) {
+        return UnfinishedRollouts.rollouts(root, name);
+    }
+
+    private TargetStatus target(String name, String device) {
+        return Objects.requireNonNull(root.reconcilers().target(name, "/devices/" + device));
+    }
+}

@@ -1,0 +1,67 @@
+package io.revtree.it.release.program;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigException;
+import io.revtree.ConfigRoot;
+import io.revtree.FaultKind;
+import io.revtree.Migration;
+import io.revtree.PreparedMigration;
+import io.revtree.Schema;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The part of {@link SampleProgram} that migrates. It leaves a migrated branch, and one that has the older schema and an edit. */
+final class MigrationProgram {
+
+    private MigrationProgram() {}
+
+    /** Runs the program on a root without a schema of its own. */
+    static void run(ConfigRoot root, List<String> lines) {
+        ConfigBranch migrated = root.branch("migrated", "first key");
+        root.branch("unmigrated", "first key").transactVoid(tx -> {
+            tx.message("edit by the older schema");
+            tx.setField("/profiles/gold", "mtu", 9_200);
+            tx.setField("/devices/d1", "routes[name=east].metric", 7);
+            tx.setField("/racks/r9", "feed", "A");
+        });
+
+        Schema smaller = change(migrated.head().schema(), "Site", site -> site.removeField(site.getFieldCount() - 1));
+        try {
+            migrated.migrate(Migration.to(smaller));
+        } catch (ConfigException e) {
+            lines.add("without a drop: " + FaultKind.of(e));
+        }
+        migrated.migrate(Migration.to(smaller).drop("Site.contact"));
+
+        Schema retyped = change(
+                smaller, "Route", route -> route.getFieldBuilder(1).setType(FieldDescriptorProto.Type.TYPE_STRING));
+        Schema moved = change(
+                retyped,
+                "Profile",
+                profile -> profile.getFieldBuilder(1)
+                        .setName("frame")
+                        .setNumber(3)
+                        .setType(FieldDescriptorProto.Type.TYPE_UINT64));
+        PreparedMigration conversion = migrated.prepareMigration(
+                Migration.to(moved).move("Profile.mtu", "frame").map("Rack.feed", "A", "mains"), nodes -> {});
+        lines.add("to convert: " + conversion.convertedValues() + ", to lose " + conversion.lostValues());
+        lines.add("migrated: " + conversion.submit().kind());
+        lines.add("moved: " + migrated.getField("/profiles/gold", "frame").json());
+        lines.add("converted: " + migrated.getField("/devices/d1", "routes").json());
+        lines.add("mapped: " + migrated.getField("/racks/r2", "feed").json());
+        lines.add(
+                "in history: " + root.at("migrated~2").getField("/", "contact").json());
+    }
+
+    private static Schema change(Schema older, String type, Consumer<DescriptorProto.Builder> edit) {
+        FileDescriptorSet.Builder files = older.files().toBuilder();
+        files.getFileBuilderList().stream()
+                .flatMap(file -> file.getMessageTypeBuilderList().stream())
+                .filter(message -> message.getName().equals(type))
+                .forEach(edit);
+        return Schema.of(files.build(), "release.Site");
+    }
+}
