@@ -2,10 +2,14 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.PreparedCommit;
 import io.revtree.Region;
+import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Site;
@@ -79,6 +83,21 @@ abstract class Campuses {
 
     final ConfigRoot create(int switches) {
         return closing(ConfigRoot.create(store, campus(switches)));
+    }
+
+    /** Returns the schema of a root without a field of one of its file's messages. */
+    static Schema without(Message root, Descriptor type, String field) {
+        FileDescriptorSet.Builder files = Schema.of(root).files().toBuilder();
+        files.getFileBuilder(files.getFileCount() - 1)
+                .getMessageTypeBuilder(type.getIndex())
+                .removeField(type.findFieldByName(field).getIndex());
+        return Schema.of(files.build(), root.getDescriptorForType().getFullName());
+    }
+
+    /** Opens the tree as a program whose schema lacks a field. */
+    final ConfigRoot lacking(Descriptor type, String field) {
+        return closing(ConfigRoot.builder(store, without(Campus.getDefaultInstance(), type, field))
+                .load());
     }
 
     static Switch device(String name, int vlan) {

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
+import io.revtree.campus.Switch;
 import io.revtree.status.Deadline;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A reconciler of release 0.3 meets waves and agents. */
+/** A reconciler of release 0.3 meets waves and agents, and one of 0.4 the record of unseen fields. */
 @Tag("ci")
 class EarlierInstanceTest extends Campuses {
 
@@ -64,6 +65,29 @@ class EarlierInstanceTest extends Campuses {
 
         assertThatThrownBy(() -> start(earlier, old, new AtomicInteger())).hasMessageContaining("requires agents");
         assertThat(root.reconcilers().status("push").notFetched()).isEqualTo(2);
+        assertThat(root.verify().faults()).isEmpty();
+    }
+
+    @Test
+    void itKeepsTheUnseenFieldsOfTheTargetsThatItDoesNotCall() throws Exception {
+        ConfigRoot root = create(2);
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        root.setField(path("s0"), "profile", "lab");
+        Reconciler blind =
+                closing(Reconciler.builder(lacking(Switch.getDescriptor(), "profile"), "push", SWITCHES, Message.class)
+                        .start(target -> {}));
+        arrived(root);
+        blind.close();
+
+        setVlan(root, "s1", 2);
+        Object instance = start(
+                earlier, closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store)), new AtomicInteger());
+        arrived(root);
+        earlier.call(instance, "close");
+        start(root);
+
+        assertThat(nextCall()).isEqualTo("s0");
+        assertThat(arrived(root)).isEmpty();
         assertThat(root.verify().faults()).isEmpty();
     }
 

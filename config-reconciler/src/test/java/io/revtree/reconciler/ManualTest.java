@@ -2,10 +2,16 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.Migration;
+import io.revtree.Schema;
 import io.revtree.campus.Profile;
+import io.revtree.campus.SecondRelease.Device;
+import io.revtree.campus.SecondRelease.Network;
 import io.revtree.campus.Switch;
 import io.revtree.reconciler.Reconciler.OnDrift;
 import io.revtree.status.Arrival;
@@ -19,7 +25,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
-/** The Java examples of reconcilers in docs/guides. */
+/** The Java examples of reconcilers and of releasing an application in docs/guides. */
 class ManualTest extends Campuses {
 
     private static final class Devices {
@@ -101,6 +107,36 @@ class ManualTest extends Campuses {
         start(builder, target -> {});
         assertThat(awaitState(root, "s0", State.DRIFTED).error()).isEqualTo("has the VLAN 0");
         assertIsInTheManual("reconcilers.md", "## Drift");
+    }
+
+    @Test
+    void theExamplesOfAReleaseCopyTheValuesAndDropTheOldField() throws IOException {
+        Network network = Network.newBuilder()
+                .addDevices(Device.newBuilder().setId("a/1").setVlan(7))
+                .build();
+        try (ConfigRoot root = ConfigRoot.create(store, network)) {
+            root.transactVoid(tx -> {
+                tx.require("/devices");
+                for (Device device : tx.list("/devices", Device.class)) {
+                    tx.setField(
+                            ConfigPath.format("/devices/{}", device.getId()),
+                            "segment",
+                            String.valueOf(device.getVlan()));
+                }
+            });
+        }
+        Schema schema = without(network, Device.getDescriptor(), "vlan");
+        Message initial = DynamicMessage.getDefaultInstance(schema.root());
+
+        ConfigRoot root = ConfigRoot.builder(store, schema)
+                .migration(Migration.to(schema).drop("Device.vlan").named("drop-vlan"))
+                .open(initial);
+
+        assertThat(closing(root).get("/devices/a%2F1").toByteString())
+                .isEqualTo(
+                        Device.newBuilder().setId("a/1").setSegment("7").build().toByteString());
+        assertIsInTheManual("releasing.md", "### Copying the values");
+        assertIsInTheManual("releasing.md", "### Removing the old field");
     }
 
     private static void assertIsInTheManual(String guide, String heading) throws IOException {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -108,16 +107,6 @@ class SchemaVersionsTest extends Campuses {
         assertThat(status(closing(ConfigRoot.load(store))).due()).isEqualTo(1);
     }
 
-    /** Opens the tree as a program whose schema lacks a field. */
-    private ConfigRoot lacking(Descriptor type, String field) throws DescriptorValidationException {
-        FileDescriptorProto.Builder proto = type.getFile().toProto().toBuilder();
-        proto.getMessageTypeBuilder(type.getIndex())
-                .removeField(type.findFieldByName(field).getIndex());
-        FileDescriptor file = FileDescriptor.buildFrom(
-                proto.build(), type.getFile().getDependencies().toArray(FileDescriptor[]::new));
-        return closing(ConfigRoot.load(store, DynamicMessage.getDefaultInstance(file.findMessageTypeByName("Campus"))));
-    }
-
     /** Runs a reconciler until it has nothing to do, and returns the calls. Only s0 reads a profile. */
     private List<String> reconcile(ConfigRoot program) {
         List<String> called = new CopyOnWriteArrayList<>();
@@ -140,7 +129,7 @@ class SchemaVersionsTest extends Campuses {
 
     @ParameterizedTest
     @ValueSource(strings = {"profile", "ports", "mtu"})
-    void aCallThatCouldNotSeeAValueIsRepeatedByAnInstanceThatCan(String field) throws Exception {
+    void aCallThatCouldNotSeeAValueIsRepeatedByAnInstanceThatCan(String field) {
         ConfigRoot newer = create(3);
         ConfigRoot older = lacking(field.equals("mtu") ? Profile.getDescriptor() : Switch.getDescriptor(), field);
         reconcile(newer);
@@ -160,7 +149,7 @@ class SchemaVersionsTest extends Campuses {
     }
 
     @Test
-    void aValueThatWasClearedUnderAnOlderInstanceIsClearedByTheNewerOne() throws Exception {
+    void aValueThatWasClearedUnderAnOlderInstanceIsClearedByTheNewerOne() {
         ConfigRoot newer = create(3);
         ConfigRoot older = lacking(Switch.getDescriptor(), "profile");
         newer.setField(path("s0"), "profile", "lab");
