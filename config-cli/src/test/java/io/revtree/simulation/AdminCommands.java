@@ -141,7 +141,7 @@ final class AdminCommands {
         Commit head = product.root().findBranch(MAIN);
         namedOnMain.forEach(migration -> product.startWith(MAIN, migration));
         Commit after = product.root().findBranch(MAIN);
-        Promise.MIGRATIONS_RUN_ONCE.check(Objects.equals(head, after), "a restart has made", after);
+        Promise.MIGRATIONS_RUN_ONCE.check(Objects.equals(head, after), "a restart has made", String.valueOf(after));
     }
 
     private static Schema changed(Schema schema, String field, ObjIntConsumer<DescriptorProto.Builder> change) {

@@ -53,6 +53,7 @@ class OutdatedInstanceTest {
         }
 
         @PutMapping("/schema")
+        @SuppressWarnings("DoNotCallSuggester") // only Spring calls it
         void refuse() {
             throw new SchemaMismatchException("the schema of the request does not fit");
         }
