@@ -3,7 +3,6 @@ package io.revtree.it.reconciler;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -35,16 +34,17 @@ final class ReleasedController {
 
     private ReleasedController(int release) {
         this.release = release;
-        DescriptorProto.Builder device =
-                DescriptorProto.newBuilder().setName("Device").addField(field("id", 1, Type.TYPE_STRING));
+        DescriptorProto.Builder device = DescriptorProto.newBuilder()
+                .setName("Device")
+                .addField(field("id", 1, FieldDescriptorProto.Type.TYPE_STRING));
         if (release <= 3) {
-            device.addField(field("vlan", 2, Type.TYPE_UINT32));
+            device.addField(field("vlan", 2, FieldDescriptorProto.Type.TYPE_UINT32));
         }
         if (release >= 2) {
-            device.addField(field("segment", 3, Type.TYPE_STRING));
+            device.addField(field("segment", 3, FieldDescriptorProto.Type.TYPE_STRING));
         }
         if (release >= 4) {
-            device.addField(field("address", 4, Type.TYPE_STRING))
+            device.addField(field("address", 4, FieldDescriptorProto.Type.TYPE_STRING))
                     .addReservedRangeBuilder()
                     .setStart(2)
                     .setEnd(3);
@@ -55,7 +55,7 @@ final class ReleasedController {
                 .addMessageType(device);
         file.addMessageTypeBuilder()
                 .setName("Network")
-                .addField(field("devices", 1, Type.TYPE_MESSAGE)
+                .addField(field("devices", 1, FieldDescriptorProto.Type.TYPE_MESSAGE)
                         .setTypeName(".Device")
                         .setLabel(Label.LABEL_REPEATED));
         Schema.Builder declared = Schema.builder(
@@ -65,7 +65,7 @@ final class ReleasedController {
         this.schema = (release >= 4 ? declared.unique("Device.address") : declared).build();
     }
 
-    private static FieldDescriptorProto.Builder field(String name, int number, Type type) {
+    private static FieldDescriptorProto.Builder field(String name, int number, FieldDescriptorProto.Type type) {
         return FieldDescriptorProto.newBuilder()
                 .setName(name)
                 .setNumber(number)
