@@ -240,6 +240,12 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
     }
 
     @Override
+    <R extends @Nullable Object> R reading(Supplier<R> reading) {
+        checkOpen();
+        return branch.reading(reading);
+    }
+
+    @Override
     Tree tree() {
         checkOpen();
         return branch.tree();

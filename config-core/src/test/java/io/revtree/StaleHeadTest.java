@@ -9,6 +9,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -134,6 +135,19 @@ class StaleHeadTest {
         });
         assertThat(Sample.version(other.refresh(), "1")).isEmpty();
         assertThat(other.exists("/adapters/new")).isFalse();
+    }
+
+    @Test
+    void aProxyReadsTheNewestStateIfTheKnownOneWasCollected() {
+        other.put("/adapters/1", Sample.large("1", "old"));
+        try (ConfigRoot cold = ConfigRoot.load(store, Sample.base());
+                ConfigProxy proxy = cold.proxy("/")) {
+            other.put("/adapters/1", Sample.large("1", "new"));
+            other.prune(Retention.lastCommits(1).grace(Duration.ZERO));
+            other.collectGarbage();
+
+            assertThat(proxy.get("/adapters/1")).isEqualTo(other.get("/adapters/1"));
+        }
     }
 
     @Test
