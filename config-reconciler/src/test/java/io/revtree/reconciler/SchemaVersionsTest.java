@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Port;
@@ -161,5 +163,26 @@ class SchemaVersionsTest extends Campuses {
         reconcile(older);
 
         assertThat(reconcile(newer)).containsExactly("s0?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"profile", "mtu"})
+    void aDriverWhoseInputHasADroppedFieldLeavesItsTargetToANewerInstance(String field) {
+        ConfigRoot older = create(3);
+        Descriptor type = field.equals("mtu") ? Profile.getDescriptor() : Switch.getDescriptor();
+        closing(ConfigRoot.load(store))
+                .migrate(Migration.to(without(Campus.getDefaultInstance(), type, field))
+                        .drop(field)
+                        .named("v2"));
+        List<Message> sent = new CopyOnWriteArrayList<>();
+
+        Reconciler outdated =
+                start(push(older), target -> sent.add(target.view().get("/profiles/office")));
+        await(() -> String.valueOf(status(older, "s0").error())
+                .contains(type.getFullName() + "." + field + ", which a migration has dropped"));
+        outdated.close();
+
+        assertThat(sent).isEmpty();
+        assertThat(reconcile(lacking(type, field))).containsExactly("s0?", "s1?");
     }
 }

@@ -63,6 +63,7 @@ public final class Schemas {
     private final ConcurrentMap<BlobId, MigrationLog> logs = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> unstored = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> unknown = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BlobId, LackedFields> dropped = new ConcurrentHashMap<>();
 
     /** Negative until a program with its own schema has opened a branch. */
     private final AtomicInteger programEra;
@@ -148,6 +149,16 @@ public final class Schemas {
     /** Returns the fields of a schema that the program cannot read. */
     public LackedFields unknownIn(BlobId linked) {
         return lacked(unknown, linked, theirs -> new LackedFields(theirs, program));
+    }
+
+    /** Returns the program's fields that migrations have removed from a schema, if that has a named one. */
+    public LackedFields droppedFrom(BlobId linked) {
+        return lacked(
+                dropped,
+                linked,
+                theirs -> theirs.migrations().names().isEmpty()
+                        ? LackedFields.NONE
+                        : new LackedFields(program, FieldRemoval.caughtUp(program, theirs)));
     }
 
     private LackedFields lacked(
@@ -358,7 +369,7 @@ public final class Schemas {
                                     + " start it again with the new schema. To make or merge such a migration, use the shell, or a"
                                     + " root without a schema"
                             : "this branch lacks a migration that has converted the values of the program's branch; merge it with"
-                                    + " the shell first");
+                                    + " the shell first. If an older backup was restored, run the migration again, and restart the program");
         }
     }
 

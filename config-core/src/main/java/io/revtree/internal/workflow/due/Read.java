@@ -1,11 +1,13 @@
 package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.NotAContainerException;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -71,14 +73,20 @@ public record Read(String text) {
         return of(ConfigPath.parse(target), REFERENCES);
     }
 
-    /** Returns whether the result has the fields of nodes, and not only their paths or number. */
-    public boolean hasValues() {
-        return kind().startsWith(CONTENT) || kind().startsWith(FIND);
-    }
-
-    /** Returns whether this reads nodes without their children. */
-    public boolean isShallow() {
-        return kind().equals(CONTENT + 0);
+    /** Returns the fields of the node at the path whose values can be in the result; none if the schema lacks the path. */
+    public List<FieldDescriptor> fieldsIn(NodeType root) {
+        if (!kind().startsWith(CONTENT) && !kind().startsWith(FIND)) {
+            return List.of();
+        }
+        try {
+            NodeType type = ResolvedPath.of(root, path()).type();
+            boolean hasChildren = !kind().equals(CONTENT + 0);
+            return type.descriptor().getFields().stream()
+                    .filter(field -> hasChildren || type.child(field.getNumber()) == null)
+                    .toList();
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return List.of();
+        }
     }
 
     public boolean isOfReferences() {

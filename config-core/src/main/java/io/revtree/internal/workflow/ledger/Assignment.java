@@ -6,9 +6,11 @@ import io.revtree.CommitId;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
 import io.revtree.LimitExceededException;
+import io.revtree.SchemaMismatchException;
 import io.revtree.SecretException;
 import io.revtree.internal.check.secrets.DriverSecrets;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.node.ResolvedPath;
@@ -23,8 +25,10 @@ import io.revtree.ledger.LedgerProtos.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The input of one call: a target at one commit. It collects what the call reads. Thread-safe. */
@@ -107,6 +111,7 @@ public final class Assignment {
         if (isRemoved()) {
             return null;
         }
+        refuseDropped(() -> Read.content(programPath().toString(), -1));
         Message sealed = state.tree().read(ConfigPath.parse(path), -1);
         if (sealed.getSerializedSize() > BYTES_MAX) {
             throw new LimitExceededException(
@@ -194,6 +199,25 @@ public final class Assignment {
                     "a call makes at most " + Records.READS_MAX + " different reads; list their container instead");
         }
         reads.put(read.text(), state.intactDigest(read));
+        refuseDropped(() -> given);
+    }
+
+    /**
+     * Refuses a read whose types have a field that the tree has dropped: the driver would send its default to the device. Branches without
+     * a named migration are exempt, since programs of release 0.4 may rely on these calls.
+     */
+    private void refuseDropped(Supplier<Read> read) {
+        LackedFields dropped =
+                ledger.repository().schemas().droppedFrom(state.commit().schema());
+        Set<String> fields = dropped.isEmpty()
+                ? Set.of()
+                : dropped.reachableFrom(
+                        read.get().fieldsIn(programTree().context().rootType()));
+        if (!fields.isEmpty()) {
+            throw new SchemaMismatchException(
+                    "the program that runs this reconciler still has " + String.join(", ", fields)
+                            + ", which a migration has dropped, and its driver would read it as unset; replace that instance by a release without the field");
+        }
     }
 
     /** Returns the paths of the nodes that the target refers to, as the program spells them, and records this read. */

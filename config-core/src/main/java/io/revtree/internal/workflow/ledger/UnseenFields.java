@@ -2,8 +2,6 @@ package io.revtree.internal.workflow.ledger;
 
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
-import io.revtree.InvalidPathException;
-import io.revtree.NodeNotFoundException;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ResolvedPath;
@@ -43,26 +41,13 @@ final class UnseenFields {
         for (ByteString state : List.of(call.content(), last.getApplied().getState(), row.getTried())) {
             unseen.addAll(unknown.in(type, state));
         }
-        result.getReadsList().forEach(read -> unseen.addAll(of(new Read(read.getRead()), root, unknown)));
+        // The records have no earlier state of a node that was read, so its type has to tell.
+        result.getReadsList()
+                .forEach(read -> unseen.addAll(unknown.reachableFrom(new Read(read.getRead()).fieldsIn(root))));
         result.addAllUnseen(unseen);
 
         unseen.addAll(records.header().getUnseenList());
         records.header().clearUnseen().addAllUnseen(unseen);
-    }
-
-    /** The records have no earlier state of a node that was read, so its type has to tell. */
-    private static Set<String> of(Read read, NodeType root, LackedFields unknown) {
-        if (!read.hasValues()) {
-            return Set.of();
-        }
-        try {
-            NodeType type = ResolvedPath.of(root, read.path()).type();
-            return unknown.reachableFrom(type.descriptor().getFields().stream()
-                    .filter(field -> !read.isShallow() || type.child(field.getNumber()) == null)
-                    .toList());
-        } catch (NodeNotFoundException | InvalidPathException e) {
-            return Set.of(); // the stored schema lacks the path
-        }
     }
 
     /** Makes the targets due whose last call missed a field that this program knows. */
