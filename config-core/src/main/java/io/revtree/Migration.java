@@ -131,7 +131,7 @@ public final class Migration {
     MigrationPlanner planner() {
         return name == null
                 ? new UnnamedMigration(schema.tree(), request)
-                : new NamedMigrations(schema.tree(), Map.of(name, request));
+                : new NamedMigrations(schema.tree(), Map.of(name, request), false);
     }
 
     Schema schema() {

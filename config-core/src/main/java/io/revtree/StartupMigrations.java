@@ -1,6 +1,7 @@
 package io.revtree;
 
 import io.revtree.internal.proto.evolution.NamedMigrations;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,8 +25,10 @@ final class StartupMigrations {
         }
     }
 
-    List<String> names() {
-        return List.copyOf(byName.keySet());
+    List<MigrationLog.Name> names() {
+        return byName.entrySet().stream()
+                .map(each -> each.getValue().request().recordedAs(each.getKey()))
+                .toList();
     }
 
     /** Runs the migrations that a branch lacks. Neighbours with the same schema make one commit. */
@@ -35,17 +38,12 @@ final class StartupMigrations {
             TreeSchema target = migration.schema().tree();
             if (groups.isEmpty()
                     || !Arrays.equals(groups.get(groups.size() - 1).target().storedBody(), target.storedBody())) {
-                groups.add(new NamedMigrations(target, new LinkedHashMap<>()));
+                groups.add(new NamedMigrations(target, new LinkedHashMap<>(), true));
             }
             groups.get(groups.size() - 1).requests().put(name, migration.request());
         });
         for (NamedMigrations group : groups) {
-            if (!branch.head()
-                    .schema()
-                    .tree()
-                    .migrations()
-                    .names()
-                    .containsAll(group.requests().keySet())) {
+            if (!branch.head().schema().tree().migrations().names().containsAll(names())) {
                 Commit unused = branch.migrationCommit(group, nodes -> {}).submitAndLog();
             }
         }

@@ -29,7 +29,9 @@ class NamedMigrationTest extends MigratedTrees {
     }
 
     private static List<String> names(ConfigBranch branch) {
-        return branch.refresh().schema().tree().migrations().names();
+        return branch.refresh().schema().tree().migrations().names().stream()
+                .map(name -> name.text())
+                .toList();
     }
 
     @Test
@@ -234,5 +236,24 @@ class NamedMigrationTest extends MigratedTrees {
         assertThatThrownBy(() -> start(store, dropping("legacy"))).hasMessageContaining("named(");
         assertThatThrownBy(() -> start(store, EMPTY, EMPTY)).hasMessageContaining("two migrations have the name empty");
         assertThatThrownBy(() -> EMPTY.named("")).isInstanceOf(InvalidNameException.class);
+    }
+
+    @Test
+    void aMigrationThatWasEditedAfterItsRunCausesAWarning() {
+        Commit made = start(store, SHIFT).head().commit();
+
+        try (CapturedLog log = new CapturedLog()) {
+            start(
+                    store,
+                    Migration.to(FIRST)
+                            .map("t.Dev.legacy", "y", "z")
+                            .map("Dev.legacy", "x", "y")
+                            .named("shift"));
+            assertThat(log.text()).doesNotContain("other steps");
+
+            assertThat(start(store, SHIFT.map("note", "n", "m")).head().commit())
+                    .isEqualTo(made);
+            assertThat(log.text()).contains("migration shift has run with other steps", "a new name");
+        }
     }
 }

@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigRoot;
 import io.revtree.InvalidSchemaException;
+import io.revtree.Migration;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.SchemaMismatchException;
@@ -149,6 +150,40 @@ class ChangingRulesTest {
         commit(version().without(SIZE).schema());
 
         assertThat(enforced()).containsExactly("even");
+    }
+
+    @Test
+    void aMigrationAtTheStartLeavesTheRulesOfOtherFields() {
+        create(version().schema().rules());
+        Schema program = version()
+                .rule(SIZE, "uint32 {lte: 999}")
+                .rule("Room.height", "required: true")
+                .without(FLOORS)
+                .schema()
+                .build();
+
+        ConfigRoot.builder(store, program)
+                .migration(Migration.to(program).drop(FLOORS).named("v2"))
+                .load()
+                .close();
+
+        assertAllEnforced();
+    }
+
+    @Test
+    void aMigrationAtTheStartBringsTheRulesOfNewAndConvertedFields() {
+        create(version().without("Room.sockets").schema().rules());
+        EstateVersion next = version().widened(FLOORS).rule(FLOORS, "uint64 {lte: 3}");
+        Schema expected = next.schema().build();
+        Schema program = next.rule(SIZE, "uint32 {lte: 999}").schema().build();
+
+        ConfigRoot.builder(store, program)
+                .migration(Migration.to(program).named("v2"))
+                .load()
+                .close();
+
+        assertThat(stored().changesTo(expected)).isEmpty();
+        assertThat(stored().hasRules()).isTrue();
     }
 
     @Test

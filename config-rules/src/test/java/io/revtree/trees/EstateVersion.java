@@ -68,6 +68,11 @@ final class EstateVersion {
         return this;
     }
 
+    EstateVersion widened(String field) {
+        field(field).setType(FieldDescriptorProto.Type.TYPE_UINT64);
+        return this;
+    }
+
     EstateVersion renamed(String field, String name) {
         field(field).setName(name);
         return this;

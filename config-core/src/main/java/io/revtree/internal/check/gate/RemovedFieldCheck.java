@@ -74,7 +74,7 @@ public final class RemovedFieldCheck {
     private static TypeMismatchException refusal(LazyPath place, RemovedField field) {
         return new TypeMismatchException(
                 place.toString(),
-                "has a value in %s (field %s), which a migration has removed; leave it unset, and give the program the branch's schema"
+                "has a value in %s (field %s), which a migration has removed; leave it unset, and give the program the branch's schema. If the node was read before the migration, read it again"
                         .formatted(field, field.number()));
     }
 }

@@ -17,6 +17,7 @@ import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.rewrite.Steps;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.RemovedField;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
@@ -111,7 +112,15 @@ public final class MigrationCommit implements PreparedCommit {
     /** Commits the migration for a caller who does not ask for its warnings, and logs them. */
     public Commit submitAndLog() {
         List<String> warnings = warnings();
-        Commit commit = submit().commit();
+        CommitOutcome outcome = submit();
+        Commit commit = outcome.commit();
+        if (outcome.kind() != CommitOutcome.Kind.UNCHANGED) {
+            LOG.info(
+                    "Commit {} on branch {}: {}",
+                    commit.id(),
+                    writer.branch().name(),
+                    commit.message().replaceAll("\n+", "; "));
+        }
         warnings.forEach(warning ->
                 LOG.warn("Migration of branch {}: {}", writer.branch().name(), warning));
         return commit;
@@ -257,8 +266,12 @@ public final class MigrationCommit implements PreparedCommit {
 
         String message() {
             String steps = plan.steps().described();
-            String subject =
-                    decision.names().isEmpty() ? "migrate" : "migrate " + SchemaProblems.firstOf(decision.names());
+            String subject = decision.names().isEmpty()
+                    ? "migrate"
+                    : "migrate "
+                            + SchemaProblems.firstOf(decision.names().stream()
+                                    .map(MigrationLog.Name::text)
+                                    .toList());
             return steps.isEmpty() ? subject : subject + ": " + steps;
         }
 

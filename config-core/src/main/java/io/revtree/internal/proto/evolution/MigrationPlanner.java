@@ -1,5 +1,6 @@
 package io.revtree.internal.proto.evolution;
 
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.List;
 import java.util.function.Supplier;
@@ -13,7 +14,8 @@ public sealed interface MigrationPlanner permits NamedMigrations, UnnamedMigrati
      * @param names the names that the migration records
      * @param isRepetition whether the migration only repeats mappings, and so needs no commit unless a value changes
      */
-    record Plan(SchemaMigration migration, List<String> names, boolean isRepetition, List<String> warnings) {}
+    record Plan(
+            SchemaMigration migration, List<MigrationLog.Name> names, boolean isRepetition, List<String> warnings) {}
 
     /**
      * Plans the migration of a branch.

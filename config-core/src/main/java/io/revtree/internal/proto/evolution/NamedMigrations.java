@@ -4,12 +4,14 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.evolution.MigrationRequest.Mapping;
 import io.revtree.internal.proto.evolution.MigrationRequest.Move;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,16 +21,18 @@ import java.util.stream.Stream;
  * its migrations the schema of its present classes.
  *
  * @param requests the steps by the names of their migrations, oldest first
+ * @param keepsOptions true at the start of a program, which like its other commits must not change the owner's rules
  */
-public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> requests) implements MigrationPlanner {
+public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> requests, boolean keepsOptions)
+        implements MigrationPlanner {
 
     @Override
     public Plan plan(TreeSchema stored, Supplier<List<TreeSchema>> earlierResults) {
         List<String> pending = requests.keySet().stream()
-                .filter(name -> !stored.migrations().names().contains(name))
+                .filter(name -> !stored.migrations().hasName(name))
                 .toList();
         if (pending.isEmpty()) {
-            return new Plan(SchemaMigration.none(stored), List.of(), false, List.of());
+            return new Plan(SchemaMigration.none(stored), List.of(), false, edited(stored.migrations()));
         }
         try {
             return planPending(stored, pending);
@@ -39,6 +43,21 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                             : "migrations " + String.join(", ", pending) + ", which run as one: " + e.getMessage()
                                     + ". If one builds on another, start the releases in turn, or give each migration the schema of its release");
         }
+    }
+
+    /** Returns a warning for each migration that has run with other steps. A name without steps stands for any. */
+    private List<String> edited(MigrationLog log) {
+        return requests.keySet().stream()
+                .filter(name -> log.hasName(name)
+                        && Collections.disjoint(
+                                log.names(), List.of(recorded(name), MigrationRequest.NONE.recordedAs(name))))
+                .map(name -> "migration " + name
+                        + " has run with other steps, and does not run again; give new steps a new name")
+                .toList();
+    }
+
+    private MigrationLog.Name recorded(String name) {
+        return Objects.requireNonNull(requests.get(name)).recordedAs(name);
     }
 
     private Plan planPending(TreeSchema stored, List<String> names) {
@@ -79,7 +98,12 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                     "programs of release 0.4 and earlier cannot read a schema with named migrations; any that has the store open fails"
                             + " on this branch from this commit on, and commits nothing");
         }
-        return new Plan(migration, names, false, warnings);
+        warnings.addAll(edited(stored.migrations()));
+        return new Plan(
+                keepsOptions ? migration.keepingOptionsOf(stored) : migration,
+                names.stream().map(this::recorded).toList(),
+                false,
+                warnings);
     }
 
     /** Returns whether a mapped field neither stays nor goes. A mistyped drop or move is noticed by the field that it leaves behind. */

@@ -6,6 +6,7 @@ import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerOption;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.rewrite.Steps;
+import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -112,7 +113,8 @@ public final class SchemaEvolution {
                 .flatMap(Steps::lines)
                 .forEach(line -> changes.add(new SchemaChange(line, false)));
         other.migrations().names().stream()
-                .filter(name -> !schema.migrations().names().contains(name))
+                .map(MigrationLog.Name::text)
+                .filter(name -> !schema.migrations().hasName(name))
                 .forEach(name -> changes.add(new SchemaChange("+ migration " + name, false)));
         return SchemaChanges.between(schema, other, changes);
     }

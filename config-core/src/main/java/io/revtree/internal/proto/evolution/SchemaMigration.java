@@ -103,6 +103,20 @@ public record SchemaMigration(
         return new SchemaMigration(result, steps, FieldNames.fullNames(drops), olderNames, pairing.filled());
     }
 
+    /** Returns this migration with the owner's options as they are stored. Only new fields, and those with a new type or place, get their own. */
+    SchemaMigration keepingOptionsOf(TreeSchema stored) {
+        List<FieldDescriptor> gone = Stream.concat(
+                        steps.removed().stream().map(RemovedField::toString),
+                        Stream.ofNullable(steps.rewrite())
+                                .flatMap(Steps::of)
+                                .filter(step -> !step.getFrom().equals(step.getTo()))
+                                .map(Step::getField))
+                .flatMap(name -> Stream.ofNullable(stored.types.field(name)))
+                .toList();
+        TreeSchema kept = CombinedSchemas.withOptionsOf(result, FieldRemoval.without(stored, gone));
+        return new SchemaMigration(kept.withMigrations(result.migrations()), steps, dropped, olderNames, filled);
+    }
+
     /** Returns the migration that leaves a schema as it is. */
     static SchemaMigration none(TreeSchema stored) {
         return new SchemaMigration(stored, new MigrationLog.Entry(List.of(), null), List.of(), Map.of(), Set.of());

@@ -15,6 +15,7 @@ import io.revtree.internal.proto.wire.ByteReader;
 import io.revtree.internal.proto.wire.ByteWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param names those of the named migrations that are done. They stand apart from the entries, so a name alone holds up no merge, restore
  *     or workflow
  */
-public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, List<String> names) {
+public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, List<Name> names) {
 
     /** The required feature of a schema with migrations. */
     public static final String FEATURE = "migrations";
@@ -86,11 +87,21 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
         }
     }
 
+    /**
+     * The name of a migration that has run.
+     *
+     * @param checksum that of its steps, which shows a later edit; 0 for no steps
+     */
+    public record Name(String text, long checksum) {}
+
     /** Sorts the fields and the names, so that equal logs have equal bytes. */
     public MigrationLog {
         migrations = List.copyOf(migrations);
         freed = sorted(freed);
-        names = List.copyOf(new TreeSet<>(names));
+        names = names.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Name::text).thenComparingLong(Name::checksum))
+                .toList();
     }
 
     private static List<RemovedField> sorted(Collection<RemovedField> fields) {
@@ -146,8 +157,12 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
                 Stream.concat(migrations.stream(), Stream.of(migration)).toList(), allFreed, names);
     }
 
+    public boolean hasName(String text) {
+        return names.stream().anyMatch(name -> name.text().equals(text));
+    }
+
     /** Returns this log with further names. */
-    public MigrationLog withNames(List<String> further) {
+    public MigrationLog withNames(List<Name> further) {
         return new MigrationLog(
                 migrations,
                 freed,
@@ -238,7 +253,7 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
         }
         out.uvarint(freed.size());
         freed.forEach(field -> write(field, out));
-        names.forEach(out::string);
+        names.forEach(name -> out.string(name.text()).uvarint(name.checksum()));
         return out.toByteArray();
     }
 
@@ -277,9 +292,9 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
         for (int left = in.length(); left > 0; left--) {
             freed.add(read(in));
         }
-        List<String> names = new ArrayList<>();
+        List<Name> names = new ArrayList<>();
         while (!in.atEnd()) {
-            names.add(in.string());
+            names.add(new Name(in.string(), in.uvarint()));
         }
         return new MigrationLog(migrations, freed, names);
     }

@@ -269,7 +269,7 @@ public final class TreeSchema {
     }
 
     /** Returns this schema with the names of further migrations that are done. */
-    public TreeSchema withMigrationNames(List<String> names) {
+    public TreeSchema withMigrationNames(List<MigrationLog.Name> names) {
         return withMigrations(migrations.withNames(names));
     }
 
