@@ -181,6 +181,9 @@ final class Call {
         } finally {
             outcomes.accept(new Outcome(this, true, edit));
         }
+        if (assignment.isOutdated() && lease.tenure() == tenure) {
+            lease.standBack();
+        }
         return last == Phase.RUNNING;
     }
 

@@ -13,6 +13,7 @@ import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.status.TargetStatus;
+import io.revtree.store.KvStore;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -294,5 +295,22 @@ class MigrationsTest extends Campuses {
         shell.migrate(Migration.to(shell.head().schema()).map("Profile.mtu", "1400", "9000"));
 
         assertThat(status(shell).due()).isEqualTo(2);
+    }
+
+    @Test
+    void aRestoredBackupCountsAsPaused() {
+        ConfigRoot program = create(1);
+        program.setField(path("s0"), "profile", "lab");
+        start(program);
+        arrived(program);
+        KvStore restored = newStore();
+        ConfigRoot.copy(store, restored);
+
+        ConfigRoot started = closing(ConfigRoot.builder(restored)
+                .migration(dropping("Switch", "profile").named("v2"))
+                .load());
+
+        assertThat(started.get(path("s0")).toString()).doesNotContain("lab");
+        assertThat(status(started).paused()).isNotNull();
     }
 }

@@ -176,13 +176,11 @@ class SchemaVersionsTest extends Campuses {
                         .named("v2"));
         List<Message> sent = new CopyOnWriteArrayList<>();
 
-        Reconciler outdated =
-                start(push(older), target -> sent.add(target.view().get("/profiles/office")));
+        start(push(older).concurrency(1), target -> sent.add(target.view().get("/profiles/office")));
         await(() -> String.valueOf(status(older, "s0").error())
                 .contains(type.getFullName() + "." + field + ", which a migration has dropped"));
-        outdated.close();
 
-        assertThat(sent).isEmpty();
         assertThat(reconcile(lacking(type, field))).containsExactly("s0?", "s1?");
+        assertThat(sent).isEmpty();
     }
 }

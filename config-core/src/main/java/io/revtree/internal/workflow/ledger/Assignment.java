@@ -56,6 +56,7 @@ public final class Assignment {
     private final Map<String, ByteString> reads = new ConcurrentSkipListMap<>();
 
     private volatile ByteString content = ByteString.EMPTY;
+    private volatile boolean isOutdated;
 
     Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Pending row, Attempt attempt) {
         this.ledger = ledger;
@@ -77,6 +78,11 @@ public final class Assignment {
 
     public CommitId commit() {
         return new CommitId(state.commit().id());
+    }
+
+    /** Returns whether a read was refused because of this program's schema, so that only another instance can make the call. */
+    public boolean isOutdated() {
+        return isOutdated;
     }
 
     public boolean isRemoved() {
@@ -214,6 +220,7 @@ public final class Assignment {
                 : dropped.reachableFrom(
                         read.get().fieldsIn(programTree().context().rootType()));
         if (!fields.isEmpty()) {
+            isOutdated = true;
             throw new SchemaMismatchException(
                     "the program that runs this reconciler still has " + String.join(", ", fields)
                             + ", which a migration has dropped, and its driver would read it as unset; replace that instance by a release without the field");

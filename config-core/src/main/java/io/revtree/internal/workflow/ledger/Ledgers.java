@@ -246,6 +246,12 @@ public final class Ledgers implements Reconcilers, Workflow {
                 boolean follows =
                         records != null && records.header().getBranch().equals(branch.name());
                 if (records != null && follows) {
+                    if (Ledger.lease(repository, name).read() == null) {
+                        records.header()
+                                .setPause(
+                                        Header.Pause
+                                                .COPY); // as the status shows it, before any instance has stored that
+                    }
                     MigrationCheck.of(repository, branch, head, tree, schema).admit(name, records);
                 }
                 return follows;
