@@ -197,4 +197,29 @@ class SchemaUnionTest {
                 .hasMessageContaining("t.Dev.ports");
         assertThat(stored("/devs/a")).isEqualTo("{id:a,mtu:1}");
     }
+
+    @Test
+    void aDroppedFieldStaysOutOfATreeThatNeverHadItAndAnOmittedOneComesIn() {
+        ProtoFile file = file("string segment = 4");
+        file.file()
+                .getMessageTypeBuilder(1)
+                .addReservedRangeBuilder()
+                .setStart(2)
+                .setEnd(4);
+        Schema newer = schema(file).build();
+        ConfigRoot.builder(store, newer)
+                .migration(Migration.to(newer).drop("Dev.vlan").named("v2"))
+                .create(message(newer.root(), "{devs: [{id: a}]}"))
+                .close();
+        ConfigRoot older =
+                open(schema(file("uint32 vlan = 2", "string note = 3")).build());
+
+        older.setField("/devs/a", "note", "n");
+
+        assertThatThrownBy(() -> older.setField("/devs/a", "vlan", 7))
+                .hasMessageContainingAll("t.Dev.vlan", "leave it unset");
+        assertThat(stored("/devs/a")).isEqualTo("{id:a,note:n}");
+        assertThat(older.head().schema().typesOf("/devs/*").get(0).isReservedNumber(2))
+                .isTrue();
+    }
 }

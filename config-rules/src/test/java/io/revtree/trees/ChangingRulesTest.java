@@ -187,6 +187,21 @@ class ChangingRulesTest {
     }
 
     @Test
+    void aMigrationAtTheStartMovesTheStoredRuleWithItsField() {
+        create(version().schema().rules());
+        EstateVersion next = version().renumbered(SIZE, 20).renamed(SIZE, "area");
+        Schema expected = next.schema().build();
+        Schema program = next.rule("Room.area", "uint32 {lte: 999}").schema().build();
+
+        ConfigRoot.builder(store, program)
+                .migration(Migration.to(program).move(SIZE, "area").named("v2"))
+                .load()
+                .close();
+
+        assertThat(stored().changesTo(expected)).isEmpty();
+    }
+
+    @Test
     void aGeneratedProgramWithoutTheSwitchKeepsTheRulesOn() {
         create(version().without(FLOORS).rule(SIZE, "uint32 {lt: 7}").schema().rules());
 

@@ -68,6 +68,11 @@ final class EstateVersion {
         return this;
     }
 
+    EstateVersion renumbered(String field, int number) {
+        field(field).setNumber(number);
+        return this;
+    }
+
     EstateVersion widened(String field) {
         field(field).setType(FieldDescriptorProto.Type.TYPE_UINT64);
         return this;

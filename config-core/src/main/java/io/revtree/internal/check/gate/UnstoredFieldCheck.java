@@ -71,7 +71,7 @@ public final class UnstoredFieldCheck {
         return new TypeMismatchException(
                 place.toString(),
                 "uses " + field
-                        + ", which the stored schema cannot take over, since it has that name with another number or its files do not"
-                        + " fit the program's; choose a new name, or first store a schema that has the fields of both");
+                        + ", which the stored schema cannot take over. If a migration has dropped it, leave it unset. If its name has another number"
+                        + " there, choose a new name. Otherwise first store a schema that has the fields of both");
     }
 }

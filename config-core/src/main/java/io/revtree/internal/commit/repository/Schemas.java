@@ -158,7 +158,7 @@ public final class Schemas {
                 linked,
                 theirs -> theirs.migrations().names().isEmpty()
                         ? LackedFields.NONE
-                        : new LackedFields(program, FieldRemoval.caughtUp(program, theirs)));
+                        : new LackedFields(program, FieldRemoval.withoutDropped(program, theirs)));
     }
 
     private LackedFields lacked(
@@ -204,7 +204,7 @@ public final class Schemas {
         }
         OutdatedTypes.check(program, theirs);
         // An older program never brings a removed field back.
-        TreeSchema own = FieldRemoval.caughtUp(program, theirs);
+        TreeSchema own = FieldRemoval.withoutDropped(program, theirs);
         List<String> differences = TreeSchema.differences(theirs, own);
         if (!differences.isEmpty()) {
             throw new SchemaMismatchException(

@@ -41,6 +41,7 @@ import io.revtree.store.UnknownOutcomeException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens the tree of a store, or creates it. A store holds a tree from the moment its ref {@code meta} exists.
@@ -113,6 +114,10 @@ public final class TreeOpener {
     public Repository open(TreeSchema schema, Message initial) {
         byte[] value = store.readRef(StoreMeta.REF);
         StoreMeta meta = value == null ? tryCreate(schema, initial) : existing(value);
+        if (value == null && meta != null) {
+            LoggerFactory.getLogger("io.revtree.repository.TreeOpener")
+                    .info("Created a new tree, since the store held none");
+        }
         return meta == null ? load(schema) : repository(meta, schema);
     }
 

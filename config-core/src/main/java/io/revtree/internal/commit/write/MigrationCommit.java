@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MigrationCommit implements PreparedCommit {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MigrationCommit.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.commit.MigrationCommit");
 
     private static final int EXAMPLES_MAX = 3;
     private static final int COUNTS_MAX = 100;

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BranchWatchers {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BranchWatchers.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.watch.BranchWatchers");
 
     private static final int THREADS_MAX = 16;
     private static final long IDLE_SECONDS = 5;

@@ -184,7 +184,7 @@ public final class CombinedSchemas {
         }
     }
 
-    private static TreeSchema with(TreeSchema schema, OwnerOptions wanted) {
+    static TreeSchema with(TreeSchema schema, OwnerOptions wanted) {
         return wanted.normal(schema.types).set().equals(schema.options.set())
                 ? schema
                 : TreeSchema.of(schema.root(), schema.imported, schema.anyTypes, (annotated, same) -> wanted);

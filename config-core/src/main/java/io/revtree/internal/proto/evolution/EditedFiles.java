@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Proto files to which declarations are added. Types are addressed by their full names, which the methods that add one return. An addition
@@ -131,7 +132,14 @@ final class EditedFiles {
             }
         }
         List<DescriptorProto.ReservedRange> ranges = target.getReservedRangeList().stream()
-                .filter(range -> field.getNumber() < range.getStart() || field.getNumber() >= range.getEnd())
+                .flatMap(range -> Stream.of(
+                        range.toBuilder()
+                                .setEnd(Math.min(range.getEnd(), field.getNumber()))
+                                .build(),
+                        range.toBuilder()
+                                .setStart(Math.max(range.getStart(), field.getNumber() + 1))
+                                .build()))
+                .filter(range -> range.getStart() < range.getEnd())
                 .toList();
         List<String> names = without(field.getName(), target.getReservedNameList());
         target.addField(position, field)

@@ -5,13 +5,16 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +38,25 @@ public final class FieldRemoval {
                 .carried(newer.types, older.types)
                 .withNames(older.migrations().names());
         return without(older, log.declaredIn(older.types).values()).withMigrations(log);
+    }
+
+    /**
+     * Returns a program's schema as {@link #caughtUp} does, and without the dropped fields that the tree never had. A tree that a later
+     * release has created has no freed numbers, but knows such a field by the name in a drop, and by its reserved number.
+     */
+    public static TreeSchema withoutDropped(TreeSchema program, TreeSchema stored) {
+        TreeSchema own = caughtUp(program, stored);
+        List<FieldDescriptor> dropped = new ArrayList<>();
+        new SchemaWalk() {
+            @Override
+            protected void messages(Descriptor type, Descriptor known) {
+                type.getFields().stream()
+                        .filter(field -> known.isReservedNumber(field.getNumber())
+                                && MigrationRequest.hasDropped(stored.migrations(), field.getName()))
+                        .forEach(dropped::add);
+            }
+        }.walkByName(own.types.byName(), stored.types.byName());
+        return without(own, dropped);
     }
 
     /** Returns whether a newer schema lacks a child field of an older one. */

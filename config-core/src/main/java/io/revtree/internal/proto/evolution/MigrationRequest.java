@@ -1,10 +1,9 @@
 package io.revtree.internal.proto.evolution;
 
 import io.revtree.internal.proto.schema.MigrationLog;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
 
 /**
  * The instructions for a migration, besides its schema. They name fields as the stored schema does.
@@ -24,18 +23,26 @@ public record MigrationRequest(List<String> drops, List<Move> moves, List<Mappin
                 .flatMap(names -> names);
     }
 
-    /** Returns the record of this request under a name. The checksum ignores the order of steps, and how fully they name their fields. */
+    /** Returns the record of this request under a name. It ignores the order of steps, and how fully they name their fields. */
     public MigrationLog.Name recordedAs(String name) {
-        CRC32 checksum = new CRC32();
-        Stream.of(
-                        drops.stream().map(field -> "drop " + simple(field)),
+        String steps = Stream.of(
+                        drops.stream().map(MigrationRequest::dropLine),
                         moves.stream().map(move -> "move " + simple(move.field()) + "=" + move.place()),
                         mappings.stream()
                                 .map(each -> "map " + simple(each.field()) + ":" + each.from() + "=" + each.to()))
                 .flatMap(lines -> lines)
                 .sorted()
-                .forEach(line -> checksum.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
-        return new MigrationLog.Name(name, checksum.getValue());
+                .collect(Collectors.joining("\n"));
+        return new MigrationLog.Name(name, steps);
+    }
+
+    /** Returns whether a named migration in a log was to drop a field with a name. */
+    static boolean hasDropped(MigrationLog log, String field) {
+        return log.names().stream().flatMap(name -> name.steps().lines()).anyMatch(dropLine(field)::equals);
+    }
+
+    private static String dropLine(String field) {
+        return "drop " + simple(field);
     }
 
     private static String simple(String field) {

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.SecretChanges;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.option.SecretMarks;
 import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
@@ -38,13 +39,15 @@ import org.jspecify.annotations.Nullable;
  * @param dropped the full names of the removed fields whose values may be lost
  * @param olderNames the full names of the removed fields in the older schema, by the fields as the result has freed them
  * @param filled the full names of the new fields that take the values of older ones
+ * @param storedRules the stored rules on the values of fields that keep their type, at their new places
  */
 public record SchemaMigration(
         TreeSchema result,
         MigrationLog.Entry steps,
         List<String> dropped,
         Map<RemovedField, String> olderNames,
-        Set<String> filled) {
+        Set<String> filled,
+        OwnerOptions storedRules) {
 
     private static final int DROPS_SHOWN_MAX = 12;
 
@@ -100,10 +103,38 @@ public record SchemaMigration(
         TreeSchema result = CombinedSchemas.upgraded(rest, given);
         refuseResealing(rest, result);
         plan.checkSecrets(result);
-        return new SchemaMigration(result, steps, FieldNames.fullNames(drops), olderNames, pairing.filled());
+        return new SchemaMigration(
+                result,
+                steps,
+                FieldNames.fullNames(drops),
+                olderNames,
+                pairing.filled(),
+                storedRules(older, newer, pairing));
     }
 
-    /** Returns this migration with the owner's options as they are stored. Only new fields, and those with a new type or place, get their own. */
+    private static OwnerOptions storedRules(TreeSchema older, TreeSchema newer, FieldPairing pairing) {
+        if (!older.hasRules()) {
+            return OwnerOptions.NONE;
+        }
+        Set<String> alike = pairing.allLinks()
+                .filter(link -> haveSameScalars(link.source(), link.target()))
+                .map(link -> link.target().getFullName())
+                .collect(Collectors.toSet());
+        return older.options
+                .canonical(older.types)
+                .valueRules()
+                .carriedBy(older.types, newer.types, pairing::successorsOf)
+                .at(alike);
+    }
+
+    /** Rules on enums and messages name numbers and fields, which the migration may change. */
+    private static boolean haveSameScalars(FieldDescriptor was, FieldDescriptor now) {
+        return was.getType() == now.getType()
+                && was.isRepeated() == now.isRepeated()
+                && !was.toProto().hasTypeName();
+    }
+
+    /** Returns this migration with the owner's options as they are stored. New fields get their own, and so do converted ones but for {@link #storedRules}. */
     SchemaMigration keepingOptionsOf(TreeSchema stored) {
         List<FieldDescriptor> gone = Stream.concat(
                         steps.removed().stream().map(RemovedField::toString),
@@ -114,12 +145,16 @@ public record SchemaMigration(
                 .flatMap(name -> Stream.ofNullable(stored.types.field(name)))
                 .toList();
         TreeSchema kept = CombinedSchemas.withOptionsOf(result, FieldRemoval.without(stored, gone));
-        return new SchemaMigration(kept.withMigrations(result.migrations()), steps, dropped, olderNames, filled);
+        TreeSchema ruled = CombinedSchemas.withRuleDeclarationsOf(
+                CombinedSchemas.with(kept, kept.options.overlaidBy(storedRules)), stored);
+        return new SchemaMigration(
+                ruled.withMigrations(result.migrations()), steps, dropped, olderNames, filled, storedRules);
     }
 
     /** Returns the migration that leaves a schema as it is. */
     static SchemaMigration none(TreeSchema stored) {
-        return new SchemaMigration(stored, new MigrationLog.Entry(List.of(), null), List.of(), Map.of(), Set.of());
+        return new SchemaMigration(
+                stored, new MigrationLog.Entry(List.of(), null), List.of(), Map.of(), Set.of(), OwnerOptions.NONE);
     }
 
     /**

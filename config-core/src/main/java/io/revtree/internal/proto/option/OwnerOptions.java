@@ -139,6 +139,11 @@ public final class OwnerOptions {
         return filter((place, value) -> place.option().isValueRule());
     }
 
+    /** Returns the options of the declarations with some full names. */
+    public OwnerOptions at(Set<String> names) {
+        return filter((place, value) -> names.contains(place.name()));
+    }
+
     /** Returns these options without the rules on values. */
     public OwnerOptions withoutValueRules() {
         return filter((place, value) -> !place.option().isValueRule());

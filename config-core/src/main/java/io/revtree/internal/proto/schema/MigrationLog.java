@@ -90,9 +90,9 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
     /**
      * The name of a migration that has run.
      *
-     * @param checksum that of its steps, which shows a later edit; 0 for no steps
+     * @param steps the requested steps as lines, also those that had nothing to do; see docs/format.md, 2.7
      */
-    public record Name(String text, long checksum) {}
+    public record Name(String text, String steps) {}
 
     /** Sorts the fields and the names, so that equal logs have equal bytes. */
     public MigrationLog {
@@ -100,7 +100,7 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
         freed = sorted(freed);
         names = names.stream()
                 .distinct()
-                .sorted(Comparator.comparing(Name::text).thenComparingLong(Name::checksum))
+                .sorted(Comparator.comparing(Name::text).thenComparing(Name::steps))
                 .toList();
     }
 
@@ -253,7 +253,7 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
         }
         out.uvarint(freed.size());
         freed.forEach(field -> write(field, out));
-        names.forEach(name -> out.string(name.text()).uvarint(name.checksum()));
+        names.forEach(name -> out.string(name.text()).string(name.steps()));
         return out.toByteArray();
     }
 
@@ -294,7 +294,7 @@ public record MigrationLog(List<Entry> migrations, List<RemovedField> freed, Lis
         }
         List<Name> names = new ArrayList<>();
         while (!in.atEnd()) {
-            names.add(new Name(in.string(), in.uvarint()));
+            names.add(new Name(in.string(), in.string()));
         }
         return new MigrationLog(migrations, freed, names);
     }
