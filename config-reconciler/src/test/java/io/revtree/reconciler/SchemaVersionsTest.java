@@ -109,7 +109,7 @@ class SchemaVersionsTest extends Campuses {
         assertThat(status(closing(ConfigRoot.load(store))).due()).isEqualTo(1);
     }
 
-    /** Runs a reconciler until it has nothing to do, and returns the calls. Only s0 reads a profile. */
+    /** Runs a reconciler until it has nothing to do, and returns the calls. Only s0 lists the profiles. */
     private List<String> reconcile(ConfigRoot program) {
         List<String> called = new CopyOnWriteArrayList<>();
         // The call for this target shows that the instance has taken the lease.
@@ -121,7 +121,7 @@ class SchemaVersionsTest extends Campuses {
                 .start(target -> {
                     called.add(name(target) + (target.isCertain() ? "" : "?"));
                     if (name(target).equals("s0")) {
-                        target.view().get("/profiles/office");
+                        target.view().list("/profiles");
                     }
                 }));
         arrived(program);

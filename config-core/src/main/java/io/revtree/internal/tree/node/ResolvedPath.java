@@ -154,6 +154,11 @@ public final class ResolvedPath {
         return length == 0 ? from : fields[length - 1].type();
     }
 
+    /** Returns the type of the node, or of the children of the container. */
+    public NodeType contentType() {
+        return container == null ? type() : container.type();
+    }
+
     /** Returns this path, or throws if it names a container. */
     public ResolvedPath toNode() {
         if (container != null) {

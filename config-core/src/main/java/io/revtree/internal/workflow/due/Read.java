@@ -73,13 +73,13 @@ public record Read(String text) {
         return of(ConfigPath.parse(target), REFERENCES);
     }
 
-    /** Returns the fields of the node at the path whose values can be in the result; none if the schema lacks the path. */
+    /** Returns the fields of the nodes at the path whose values can be in the result; none if the schema lacks the path. */
     public List<FieldDescriptor> fieldsIn(NodeType root) {
         if (!kind().startsWith(CONTENT) && !kind().startsWith(FIND)) {
             return List.of();
         }
         try {
-            NodeType type = ResolvedPath.of(root, path()).type();
+            NodeType type = ResolvedPath.of(root, path()).contentType();
             boolean hasChildren = !kind().equals(CONTENT + 0);
             return type.descriptor().getFields().stream()
                     .filter(field -> hasChildren || type.child(field.getNumber()) == null)

@@ -11,7 +11,6 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.SchemaChanges;
-import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.node.TreeContext;
@@ -160,8 +159,6 @@ public record MigrationCheck(
     }
 
     private static NodeType typeAt(ConfigPath path, CommitState state) {
-        ResolvedPath route = ResolvedPath.of(state.tree().context().rootType(), path);
-        ChildField container = route.container();
-        return container == null ? route.type() : container.type();
+        return ResolvedPath.of(state.tree().context().rootType(), path).contentType();
     }
 }
