@@ -174,6 +174,7 @@
           <systemPropertyVariables>
             <!-- Simulations have stores fail ten thousands of times, and each time somebody watches. -->
             <org.slf4j.simpleLogger.log.io.revtree.watch>error</org.slf4j.simpleLogger.log.io.revtree.watch>
+            <org.slf4j.simpleLogger.log.io.revtree.watch.BranchWatchers>warn</org.slf4j.simpleLogger.log.io.revtree.watch.BranchWatchers>
             <org.slf4j.simpleLogger.log.io.revtree.deadline>error</org.slf4j.simpleLogger.log.io.revtree.deadline>
             <org.slf4j.simpleLogger.log.io.revtree.deadline.Keeper>warn</org.slf4j.simpleLogger.log.io.revtree.deadline.Keeper>
             <org.slf4j.simpleLogger.log.io.revtree.lease>error</org.slf4j.simpleLogger.log.io.revtree.lease>
