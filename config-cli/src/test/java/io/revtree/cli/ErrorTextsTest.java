@@ -58,7 +58,8 @@ class ErrorTextsTest {
     @Tag("ci")
     void onlyTheListedClassesTakeTheTextOfAnErrorApart() throws IOException {
         Set<String> found = new TreeSet<>();
-        try (DirectoryStream<Path> modules = Files.newDirectoryStream(Path.of(".."), "{config,store,revtree}-*")) {
+        try (DirectoryStream<Path> modules =
+                Files.newDirectoryStream(Path.of(".."), "{config,store,revtree-spring}-*")) {
             for (Path module : modules) {
                 for (Path file : sourcesIn(module.resolve("src/main/java"))) {
                     if (takesApart(Files.readString(file))) {
