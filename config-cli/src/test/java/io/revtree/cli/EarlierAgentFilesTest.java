@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that agents and servers take up the files and the open calls of an earlier release. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(OS.WINDOWS) // the saved agents run a shell script
 @SuppressWarnings("try") // the agents only have to run
 @Tag("ci")
 class EarlierAgentFilesTest {
