@@ -1,5 +1,6 @@
 package io.revtree.benchmarks;
 
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.ContentionException;
 import io.revtree.Schema;
@@ -25,6 +26,7 @@ final class BusyWriter implements AutoCloseable {
     private final ConfigRoot root;
     private final int number;
     private final int writers;
+    private final boolean transacts;
 
     /** Results of the measured time. A commit counts if it ends in that time; its wait also counts if it ends later. */
     record Tally(long commits, long refused, long longestNanos) {
@@ -46,23 +48,28 @@ final class BusyWriter implements AutoCloseable {
         }
     }
 
-    /** @param number which of the writers this is, from 0 */
-    BusyWriter(KvStore store, int number, int writers) {
+    /**
+     * @param number which of the writers this is, from 0
+     * @param transacts whether each update is a transaction
+     */
+    BusyWriter(KvStore store, int number, int writers, boolean transacts) {
         this.root =
                 ConfigRoot.builder(store, Schema.of(Fleet.getDefaultInstance())).open(Fleet.getDefaultInstance());
         this.number = number;
         this.writers = writers;
+        this.transacts = transacts;
 
         for (int i = 0; i < UNITS.count(); i++) {
             var unused = root.get(UNITS.path(i)); // a process that has run for a while has the tree in its cache
         }
     }
 
-    /** Runs a writer as a process: URL, number, writers. For each line of input, a number of threads, it commits and prints a tally. */
+    /** Runs a writer as a process: URL, number, writers, transacts. Each line of input, a number of threads, is answered by a tally. */
     public static void main(String[] args) {
         Committers.warmUp(UNITS, 2);
         try (KvStore store = KvStores.open(args[0]);
-                BusyWriter writer = new BusyWriter(store, Integer.parseInt(args[1]), Integer.parseInt(args[2]))) {
+                BusyWriter writer = new BusyWriter(
+                        store, Integer.parseInt(args[1]), Integer.parseInt(args[2]), Boolean.parseBoolean(args[3]))) {
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                     .lines()
                     .forEach(threads ->
@@ -89,7 +96,7 @@ final class BusyWriter implements AutoCloseable {
             int chosen = random.nextInt(UNITS.count() / all) * all + thread;
             boolean landed = true;
             try {
-                root.update(UNITS.path(chosen), UNITS.unit(chosen, random.nextInt(Integer.MAX_VALUE)));
+                update(UNITS.path(chosen), UNITS.unit(chosen, random.nextInt(Integer.MAX_VALUE)));
             } catch (ContentionException e) {
                 landed = false;
             }
@@ -101,6 +108,14 @@ final class BusyWriter implements AutoCloseable {
             }
         }
         return new Tally(commits, refused, longest);
+    }
+
+    private void update(String path, Message unit) {
+        if (transacts) {
+            root.transactVoid(tx -> tx.update(path, unit));
+        } else {
+            root.update(path, unit);
+        }
     }
 
     @Override

@@ -89,7 +89,7 @@ public class ContendingWriters extends SideBySide {
                 BusyWriter.UNITS.fill(root);
             }
             List<BusyWriter> all = IntStream.range(0, roots)
-                    .mapToObj(number -> new BusyWriter(store, number, roots))
+                    .mapToObj(number -> new BusyWriter(store, number, roots, false))
                     .toList();
             store.startDelaying();
             List<CompletableFuture<Tally>> running = new ArrayList<>();

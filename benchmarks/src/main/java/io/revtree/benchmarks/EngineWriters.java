@@ -32,6 +32,10 @@ public class EngineWriters extends SideBySide {
     @Param("2x4")
     public String writers;
 
+    /** Whether each update is a transaction, which reads the head first. */
+    @Param("false")
+    public boolean transacts;
+
     /** The comparison with one process that has the threads of all, whose commits then share each write. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
@@ -111,7 +115,8 @@ public class EngineWriters extends SideBySide {
                         BusyWriter.class.getName(),
                         tree,
                         Integer.toString(number),
-                        Integer.toString(count))
+                        Integer.toString(count),
+                        Boolean.toString(transacts))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
