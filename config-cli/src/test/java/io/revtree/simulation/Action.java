@@ -27,6 +27,7 @@ enum Action {
     READ(2),
     CHANGE_SCHEMA(3),
     MIGRATE(3),
+    RELEASE(2),
     PAUSE(2),
     DISCONNECT(1),
     RESUME(2),

@@ -7,8 +7,11 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Commit;
+import io.revtree.ConfigRoot;
 import io.revtree.Migration;
 import io.revtree.Schema;
+import io.revtree.service.FirstChanges;
+import io.revtree.service.Outcome;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.Rollout;
 import io.revtree.store.KvStore;
@@ -23,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
-/** The commands of the admin, and the outages. None of them may change a value, except that a migration drops some. */
+/** The commands of the admin, and the outages. None of them may change a value, except that a migration drops some, and a release sets one. */
 final class AdminCommands {
     /** Another number changes all bytes of a field and none of its values, so any missed conversion shows as a lost value. */
     private static final int RENUMBERED_FROM = 5_000;
@@ -84,6 +87,29 @@ final class AdminCommands {
                         .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL)
                         .setType(FieldDescriptorProto.Type.TYPE_STRING));
         return Schema.builder(files.build(), "Net");
+    }
+
+    /** Starts a program that adds one field and omits another, and lets it set the new one. */
+    void release(Step step) {
+        String branch = step.branch();
+        int number = 100 + step.number();
+        Schema omitting = changed(product.root().at(branch).schema(), "note", DescriptorProto.Builder::removeField);
+        Cell cell = new Cell(step.device(product.plain(branch)), "extra" + number);
+        String value = step.value(cell.field());
+        log(step, "# a program without Dev.note sets " + cell + "=" + value + CheckedCalls.flags(branch, null));
+        Values before = product.plain(branch);
+        Commit made;
+        try (ConfigRoot program =
+                product.program(branch, withNewField(omitting, number).build())) {
+            program.setField(cell.path(), cell.field(), value);
+            made = program.head().commit();
+        }
+        withOwnSchema.add(branch);
+        Values after = product.plain(branch);
+        Intent.exactly(Map.of(cell, value)).check(before, after);
+        if (branch.equals(MAIN)) {
+            history.add(step, User.ADMIN, Outcome.committed(made, FirstChanges.NONE), after);
+        }
     }
 
     void migrate(Step step) {

@@ -218,13 +218,18 @@ final class Installation implements AutoCloseable {
     /** Changes the schema of a branch from another process, as the command line does. */
     void changeSchema(String branch, Function<Schema, Schema.Builder> change) {
         Schema next = change.apply(root.at(branch).schema()).build();
-        try (ConfigRoot other = ConfigRoot.builder(store, next)
+        try (ConfigRoot other = program(branch, next)) {
+            other.upgradeSchema("change the schema");
+        }
+    }
+
+    /** Opens a branch as another process with a schema of its own. */
+    ConfigRoot program(String branch, Schema schema) {
+        return ConfigRoot.builder(store, schema)
                 .clock(clock)
                 .branch(branch)
                 .keyring(keyring)
-                .load()) {
-            other.upgradeSchema("change the schema");
-        }
+                .load();
     }
 
     /** Migrates a branch from another process. */

@@ -218,6 +218,7 @@ final class ProductRun {
             case APPLY -> folder.apply(step);
             case CHANGE_SCHEMA -> admin.changeSchema(step);
             case MIGRATE -> admin.migrate(step);
+            case RELEASE -> admin.release(step);
             case REKEY -> admin.rekey(step);
             case PRUNE -> admin.prune(step);
             case PAUSE -> admin.pause(step);

@@ -18,6 +18,7 @@ import io.revtree.service.text.InputListener;
 import io.revtree.status.TargetQuery;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,10 +140,10 @@ final class TreeCommands {
             throw new Step.Inapplicable(); // the manual says to set it again first
         }
         String to = step.newDevice();
-        Values moved = device(to, field -> tree.get(from, field))
-                .with(new Cell(to, "note"), tree.get(from, "note"))
-                .with(new Cell(to, "pager"), tree.get(from, "pager"));
-        Intent intent = Intent.exactly(tree.changesTo(tree.without(from).with(moved.cells())));
+        Map<Cell, String> moved = new TreeMap<>();
+        tree.within(from).cells().forEach((cell, value) -> moved.put(new Cell(to, cell.field()), value));
+        moved.put(new Cell(to, "name"), to.substring(to.lastIndexOf('/') + 1));
+        Intent intent = Intent.exactly(tree.changesTo(tree.without(from).with(moved)));
         calls.write(step, step.branch(), "mv " + from + " " + to, intent, Write.Edits.of(new Edit.Move(from, to)));
     }
 
