@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import io.revtree.CapturedLog;
 import io.revtree.ConfigRoot;
 import io.revtree.Migration;
 import io.revtree.Schema;
@@ -17,9 +18,13 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Port;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
+import io.revtree.status.Rollout;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -143,7 +148,10 @@ class SchemaVersionsTest extends Campuses {
         }
         setVlan(newer, "s1", 2);
 
-        assertThat(reconcile(older)).containsExactly("s0", "s1");
+        try (CapturedLog log = new CapturedLog()) {
+            assertThat(reconcile(older)).containsExactly("s0", "s1");
+            assertThat(log.text()).containsPattern("This program lacks \\S+" + field);
+        }
         assertThat(reconcile(older)).isEmpty();
         assertThat(reconcile(newer)).containsExactly("s0?");
         assertThat(reconcile(older)).isEmpty();
@@ -163,6 +171,51 @@ class SchemaVersionsTest extends Campuses {
         reconcile(older);
 
         assertThat(reconcile(newer)).containsExactly("s0?");
+    }
+
+    @Test
+    void theEarlierStatesOfATargetComeWithoutTheChildrenThatTheProgramLacks() {
+        ConfigRoot newer = create(1);
+        newer.add(path("s0") + "/ports", Port.newBuilder().setNumber(1).build());
+        ConfigRoot older = lacking(Switch.getDescriptor(), "ports");
+        List<Message> states = new ArrayList<>();
+        List<Message> applied = new CopyOnWriteArrayList<>();
+        closing(Reconciler.builder(older, "push", "/sites/*", Message.class)
+                .start(target -> Stream.ofNullable(target.applied()).forEach(applied::add)));
+        arrived(older);
+
+        for (Runnable edit :
+                List.<Runnable>of(() -> older.setField(path("s0"), "vlan", 2), () -> older.remove("/sites/a"))) {
+            states.add(older.getDeep("/sites/a"));
+            edit.run();
+            await(() -> status(older).hasArrived() || status(older).failing() > 0);
+        }
+
+        assertThat(applied).isEqualTo(states);
+    }
+
+    @Test
+    void aCanaryThatCouldNotSeeAValueProvesNothingAboutIt() {
+        ConfigRoot newer = create(6);
+        ConfigRoot older = lacking(Switch.getDescriptor(), "profile");
+        reconcile(newer);
+        newer.transactVoid(tx -> IntStream.range(0, 6).forEach(i -> tx.setField(path("s" + i), "profile", "lab")));
+        Reconciler blind = closing(Reconciler.builder(older, "push", SWITCHES, Message.class)
+                .waves("1,100%")
+                .soak(HANG)
+                .start(target -> {}));
+        await(() -> status(older).due() == 5);
+        blind.close();
+        Rollout begun = rollouts(newer).open().get(0);
+        newer.reconcilers().passWave("push", begun.number(), begun.wave());
+
+        Reconciler push = start(push(newer), target -> {
+            throw new PermanentFailure("no such profile");
+        });
+        await(() -> rollouts(newer).open().stream().anyMatch(each -> each.phase() == Rollout.Phase.HALTED));
+        push.close();
+
+        assertThat(calls()).hasSize(1);
     }
 
     @ParameterizedTest

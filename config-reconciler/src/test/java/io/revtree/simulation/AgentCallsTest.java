@@ -7,7 +7,12 @@ import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.DynamicMessage;
 import io.revtree.Retention;
+import io.revtree.Schema;
+import io.revtree.campus.Campus;
+import io.revtree.campus.Profile;
 import io.revtree.simulation.ServedFleet.FetchedCall;
 import io.revtree.status.TargetStatus.State;
 import java.time.Duration;
@@ -36,6 +41,26 @@ class AgentCallsTest {
             assertThat(fleet.fetch(1, "s0").is("certain"))
                     .as("a call without the lease")
                     .isTrue();
+        });
+    }
+
+    @Test
+    void aServerInAnOlderProgramDeliversTheFieldsThatItLacksOnce() throws InterruptedException {
+        FileDescriptorSet.Builder files = Schema.of(Campus.getDefaultInstance()).files().toBuilder();
+        files.getFileBuilder(files.getFileCount() - 1)
+                .getMessageTypeBuilder(Profile.getDescriptor().getIndex())
+                .removeField(Profile.getDescriptor().findFieldByName("mtu").getIndex());
+        Schema older = Schema.of(files.build(), Campus.getDescriptor().getFullName());
+        fleet.run(1, push -> push, () -> {
+            tree.prototype = DynamicMessage.getDefaultInstance(older.root());
+            fleet.restart(1);
+            tree.setMtu(1600);
+
+            FetchedCall call = fleet.apply(1, "s0");
+            fleet.rest(5);
+
+            assertThat(fleet.poll(1, "s0")).isNull();
+            assertThat(call.config()).isEqualTo(new StagedFleet.Config(1, 1600));
         });
     }
 

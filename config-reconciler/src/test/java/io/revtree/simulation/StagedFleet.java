@@ -1,5 +1,6 @@
 package io.revtree.simulation;
 
+import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
@@ -88,6 +89,9 @@ final class StagedFleet {
 
     /** The faults of the store, as the instances see it. */
     final CurrentRates faults = new CurrentRates(FaultRates.NONE);
+
+    /** The root message of the processes that start next. */
+    Message prototype = Campus.getDefaultInstance();
 
     Consumer<Target<Switch>> duringCall = target -> {};
 
@@ -178,7 +182,7 @@ final class StagedFleet {
         FaultRates rates = faults.value;
         faults.value = FaultRates.NONE;
         KvStore store = store(process, faults);
-        Thread main = process.thread("main", () -> program.accept(builder(store).load(Campus.getDefaultInstance())));
+        Thread main = process.thread("main", () -> program.accept(builder(store).load(prototype)));
         main.start();
         SystemCalls.await(main, Long.MAX_VALUE);
         faults.value = rates;

@@ -2,8 +2,13 @@ package io.revtree.internal.tree.diff;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.google.protobuf.WireFormat;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
+import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.wire.ByteWriter;
+import io.revtree.internal.proto.wire.WireCursor;
 import io.revtree.internal.tree.node.MessageSplitter;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.ReadHooks;
@@ -40,6 +45,27 @@ public final class DetachedNode {
                 ? null
                 : new MessageSplitter(tree.context(), false, null)
                         .node(type, type.parse(content.toByteArray()), null, path);
+    }
+
+    /** Returns an encoded node without the children that an older version of its type lacks, as a deep read by that version would. */
+    public static ByteString narrowed(ByteString content, NodeType type, NodeType older) {
+        if (type == older || type.children().isEmpty()) {
+            return content;
+        }
+        byte[] bytes = content.toByteArray();
+        ByteWriter kept = new ByteWriter(bytes.length);
+        for (WireCursor field = new WireCursor(bytes, 0, bytes.length); field.next(); ) {
+            ChildField child = type.child(field.number());
+            ChildField known = older.child(field.number());
+            if (child == null || field.wireType() != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                kept.raw(bytes, field.start(), field.position());
+            } else if (known != null) {
+                kept.uvarint(((long) field.number() << 3) | field.wireType())
+                        .bytes(narrowed(content.substring(field.from(), field.end()), child.type(), known.type())
+                                .toByteArray());
+            }
+        }
+        return ByteString.copyFrom(kept.toByteArray());
     }
 
     /** Returns the copy as a deep read through hooks would; null if the node did not exist. */

@@ -51,6 +51,7 @@ public final class Assignment {
     private final String path;
     private final Pending row;
     private final Attempt attempt;
+    private final boolean isForAgent;
     private final ByteString digest;
     private final @Nullable ByteString applied;
     private final Map<String, ByteString> reads = new ConcurrentSkipListMap<>();
@@ -58,11 +59,19 @@ public final class Assignment {
     private volatile ByteString content = ByteString.EMPTY;
     private volatile boolean isOutdated;
 
-    Assignment(Ledger ledger, CommitState state, String path, @Nullable Result last, Pending row, Attempt attempt) {
+    Assignment(
+            Ledger ledger,
+            CommitState state,
+            String path,
+            @Nullable Result last,
+            Pending row,
+            Attempt attempt,
+            boolean isForAgent) {
         this.ledger = ledger;
         this.state = state;
         this.path = path;
         this.attempt = attempt;
+        this.isForAgent = isForAgent;
         this.row = row;
         this.digest = row.getVacates() ? Read.ABSENT : state.digest(path);
         this.applied = last != null && last.hasApplied() ? last.getApplied().getState() : null;
@@ -142,10 +151,16 @@ public final class Assignment {
     }
 
     private @Nullable Message readCopy(@Nullable ByteString copy, @Nullable Consumer<ByteString> revealed) {
-        return copy == null
-                ? null
-                : new DetachedNode(programTree(), programPath(), state.converted(path, copy))
-                        .read(revealer(revealed, true));
+        if (copy == null) {
+            return null;
+        }
+        ByteString known = DetachedNode.narrowed(
+                state.converted(path, copy),
+                ResolvedPath.of(state.tree().context().rootType(), ConfigPath.parse(path))
+                        .type(),
+                ResolvedPath.of(programTree().context().rootType(), programPath())
+                        .type());
+        return new DetachedNode(programTree(), programPath(), known).read(revealer(revealed, true));
     }
 
     /** Returns the tree at the commit, whose reads are not recorded by themselves. */
@@ -171,8 +186,16 @@ public final class Assignment {
                         stored);
     }
 
+    /** Returns the fields of the stored schema that the driver cannot see. */
+    LackedFields unknownToDriver() {
+        return isForAgent ? LackedFields.NONE : state.unknownToProgram();
+    }
+
+    /** A server only passes the input on to an agent, so it needs no classes for it. An older one takes the stored types. */
     private Tree programTree() {
-        return state.tree().in(ledger.repository().context(state.commit().schema()));
+        return isForAgent && !state.unknownToProgram().isEmpty()
+                ? state.tree()
+                : state.tree().in(ledger.repository().context(state.commit().schema()));
     }
 
     /** @param isCopy true for the record of an earlier call */
@@ -215,7 +238,7 @@ public final class Assignment {
     private void refuseDropped(Supplier<Read> read) {
         LackedFields dropped =
                 ledger.repository().schemas().droppedFrom(state.commit().schema());
-        Set<String> fields = dropped.isEmpty()
+        Set<String> fields = isForAgent || dropped.isEmpty()
                 ? Set.of()
                 : dropped.reachableFrom(
                         read.get().fieldsIn(programTree().context().rootType()));

@@ -285,7 +285,7 @@ public final class Ledger {
             return state == null
                     ? null
                     : new AgentAssignment(
-                            new Assignment(this, state, path, records.result(path), row, attempt),
+                            new Assignment(this, state, path, records.result(path), row, attempt, true),
                             new AgentSettings(fetched.getReadList(), fetched.getRefs(), fetched.getSealed(), limits),
                             false);
         });

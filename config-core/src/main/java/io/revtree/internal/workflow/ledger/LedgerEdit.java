@@ -166,7 +166,7 @@ public final class LedgerEdit {
                 && !last.getApplied().getIsConverted()
                 && isWhole(path, last.getApplied().getState());
         var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, isCertain);
-        Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt);
+        Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt, records.hasAgents());
         if (last == null && !call.isRemoved()) {
             records.beginAddition(old);
         }
@@ -395,7 +395,8 @@ public final class LedgerEdit {
                         Records.path(row),
                         row,
                         Pending.getDefaultInstance(),
-                        new Assignment.Attempt(0, 0, false)))
+                        new Assignment.Attempt(0, 0, false),
+                        false))
                 .toList();
     }
 

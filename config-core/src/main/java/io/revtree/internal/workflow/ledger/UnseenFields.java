@@ -8,12 +8,16 @@ import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.OpenRollout;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The record of the fields that a driver could not see, because its program has an older schema than the tree. Such a call counts, or a
@@ -21,11 +25,13 @@ import java.util.TreeSet;
  */
 final class UnseenFields {
 
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.UnseenFields");
+
     private UnseenFields() {}
 
     /** Adds the unseen fields of a call to its result, which is about to replace the target's last one. */
     static void note(Assignment call, Result.Builder result, Records records) {
-        LackedFields unknown = call.state().unknownToProgram();
+        LackedFields unknown = call.unknownToDriver();
         if (unknown.isEmpty() || call.isRemoved()) {
             return;
         }
@@ -46,6 +52,13 @@ final class UnseenFields {
                 .forEach(read -> unseen.addAll(unknown.reachableFrom(new Read(read.getRead()).fieldsIn(root))));
         result.addAllUnseen(unseen);
 
+        if (!records.header().getUnseenList().containsAll(unseen)) {
+            LOG.warn(
+                    "This program lacks {}, which the input of {} has. Such calls count as applied without these values, and are"
+                            + " repeated when an instance with these fields takes over",
+                    String.join(", ", unseen),
+                    call.path());
+        }
         unseen.addAll(records.header().getUnseenList());
         records.header().clearUnseen().addAllUnseen(unseen);
     }
@@ -58,6 +71,7 @@ final class UnseenFields {
         if (unknown.containsAll(header.getUnseenList())) {
             return;
         }
+        Set<OpenRollout.Builder> unproved = new LinkedHashSet<>();
         records.results()
                 .filter(last -> !unknown.containsAll(last.getUnseenList()))
                 .forEach(last -> {
@@ -65,7 +79,12 @@ final class UnseenFields {
                     Pending.Builder pending = edit.uncertain(path);
                     records.putPending(path, pending.setSince(Math.min(pending.getSince(), last.getSince())));
                     edit.makeDue(path);
+                    records.roster().rollouts().stream()
+                            .filter(rollout -> records.roster().member(rollout.getNumber(), path) != null)
+                            .forEach(unproved::add);
                 });
+        // A canary that never got a value says nothing about it.
+        unproved.forEach(edit.stages()::releaseUncalled);
         List<String> left =
                 header.getUnseenList().stream().filter(unknown::contains).toList();
         header.clearUnseen().addAllUnseen(left);
