@@ -142,6 +142,18 @@ class SchemaUnionTest {
     }
 
     @Test
+    void aMoveByAnOlderProgramKeepsTheChildrenThatItLacks() {
+        Schema second = schema(file("repeated .t.Dev ports = 4"))
+                .child("t.Dev.ports", "id")
+                .build();
+        open(second).add("/devs", dev(second, "{id: a, ports: [{id: p}]}"));
+
+        open(schema(file()).build()).move("/devs/a", "/devs/b");
+
+        assertThat(stored("/devs/b")).isEqualTo("{id:b,ports:[{id:p}]}");
+    }
+
+    @Test
     void renamedTypesGetTheirAdditionsUnderTheStoredNames() {
         open(schema(file("string old = 3", ".t.Link link = 4")
                         .message("Link", "enum.t.Speed speed = 1")
@@ -196,6 +208,20 @@ class SchemaUnionTest {
         assertThatThrownBy(() -> newer.add("/devs/a/ports", dev(second, "{id: p}")))
                 .hasMessageContaining("t.Dev.ports");
         assertThat(stored("/devs/a")).isEqualTo("{id:a,mtu:1}");
+    }
+
+    @Test
+    void aHookBringsNoSuchValueIntoAMerge() {
+        Schema first = schema(file("uint32 vlan = 2")).build();
+        ConfigRoot older = open(first);
+        older.branch("side", "main").add("/devs", dev(first, "{id: a}"));
+        older.add("/devs", dev(first, "{id: b}"));
+        ConfigRoot newer = open(schema(file("uint64 vlan = 4")).build());
+        newer.proxy("/").before(ChangeKind.ADD, added -> newer.setField("/devs/b", "vlan", 7L));
+
+        assertThatThrownBy(() -> newer.merge("side"))
+                .isInstanceOf(TypeMismatchException.class)
+                .hasMessageContainingAll("/devs/b", "t.Dev.vlan");
     }
 
     @Test

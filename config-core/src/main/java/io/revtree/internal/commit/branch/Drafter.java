@@ -9,6 +9,7 @@ import io.revtree.Violation;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.Gate;
+import io.revtree.internal.check.gate.OneofCheck;
 import io.revtree.internal.check.gate.RemovedFieldCheck;
 import io.revtree.internal.check.gate.SecretCheck;
 import io.revtree.internal.check.gate.UnstoredFieldCheck;
@@ -22,6 +23,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.LackedFields;
+import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.TreeContext;
@@ -234,16 +236,23 @@ final class Drafter {
                 : commit(base, info, next, update.secondParent());
     }
 
-    /** Refuses values in fields that the next schema lacks, and a migration for which the workflows of the branch are not ready. */
+    /** Refuses values that the next schema cannot hold, and a migration for which the workflows of the branch are not ready. */
     private void checkSchema(BranchHead base, BranchUpdate update, NextState next) {
-        LackedFields unstored = update instanceof BranchUpdate.Change && next.moves()
-                ? repository.schemas().unstoredIn(next.schema())
-                : LackedFields.NONE;
-        if (!unstored.isEmpty()) {
-            UnstoredFieldCheck.refuseValues(unstored, start(base, update, next.tree(), next.schema()), next.tree());
+        if (!next.moves()) {
+            return;
+        }
+        // Hooks and decisions bring a program's own values into a merge.
+        if (update instanceof BranchUpdate.Change || update instanceof BranchUpdate.Merge) {
+            checkProgram(base, update, next);
         }
         TreeSchema schema = repository.schemas().read(next.schema());
-        if (schema.migrations().isEmpty() || !next.moves()) {
+        BlobId older = base.commit().schema();
+        if (!older.equals(next.schema())
+                && SchemaEvolution.joinsFields(schema, repository.schemas().read(older))) {
+            OneofCheck.checkAll(next.tree()
+                    .in(repository.storedContext(next.schema()), landed.get().tree()));
+        }
+        if (schema.migrations().isEmpty()) {
             return;
         }
         if (!(update instanceof BranchUpdate.FastForward)) {
@@ -252,8 +261,19 @@ final class Drafter {
                     : start(base, update, next.tree(), next.schema());
             RemovedFieldCheck.refuseValues(schema, before, next.tree());
         }
-        if (repository.schemas().bringsMigration(base.commit().schema(), next.schema())) {
+        if (repository.schemas().bringsMigration(older, next.schema())) {
             migrations.admit(base, next.tree(), next.schema());
+        }
+    }
+
+    /** Refuses edits that lose values because the program's types differ from the stored ones. */
+    private void checkProgram(BranchHead base, BranchUpdate update, NextState next) {
+        LackedFields unstored = repository.schemas().unstoredIn(next.schema());
+        if (!unstored.isEmpty()) {
+            UnstoredFieldCheck.refuseValues(unstored, start(base, update, next.tree(), next.schema()), next.tree());
+        }
+        if (repository.schemas().joinsFieldsOf(base.commit().schema())) {
+            OneofCheck.checkEdited(start(base, update, next.tree(), next.schema()), next.tree());
         }
     }
 

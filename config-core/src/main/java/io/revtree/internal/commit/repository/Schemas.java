@@ -64,6 +64,7 @@ public final class Schemas {
     private final ConcurrentMap<BlobId, LackedFields> unstored = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> unknown = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> dropped = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BlobId, Boolean> joined = new ConcurrentHashMap<>();
 
     /** Negative until a program with its own schema has opened a branch. */
     private final AtomicInteger programEra;
@@ -161,14 +162,24 @@ public final class Schemas {
                         : new LackedFields(program, FieldRemoval.withoutDropped(program, theirs)));
     }
 
+    /** Returns whether the program puts fields of a schema into one oneof. */
+    public boolean joinsFieldsOf(BlobId linked) {
+        return compared(joined, linked, false, theirs -> SchemaEvolution.joinsFields(program, theirs));
+    }
+
     private LackedFields lacked(
             Map<BlobId, LackedFields> known, BlobId linked, Function<TreeSchema, LackedFields> comparison) {
-        LackedFields lacked = !isOwn || isProgram(linked) ? LackedFields.NONE : known.get(linked);
-        if (lacked == null) {
-            lacked = comparison.apply(read(linked));
-            known.put(linked, lacked);
+        return compared(known, linked, LackedFields.NONE, comparison);
+    }
+
+    /** Compares the program's schema with another one, once. */
+    private <T> T compared(Map<BlobId, T> known, BlobId linked, T ifEqual, Function<TreeSchema, T> comparison) {
+        T result = !isOwn || isProgram(linked) ? ifEqual : known.get(linked);
+        if (result == null) {
+            result = comparison.apply(read(linked));
+            known.put(linked, result);
         }
-        return lacked;
+        return result;
     }
 
     /** Returns the schema with which the tree was opened. */

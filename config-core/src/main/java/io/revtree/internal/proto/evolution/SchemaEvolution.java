@@ -1,8 +1,11 @@
 package io.revtree.internal.proto.evolution;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.SchemaChange;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.option.OwnerOption;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.rewrite.Steps;
@@ -11,6 +14,7 @@ import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -141,5 +145,28 @@ public final class SchemaEvolution {
         }
         return Arrays.equals(schema.storedBody(), earlier.storedBody())
                 || new RuleComparison(earlier.types, earlier.options, schema.types).isSame(schema.options);
+    }
+
+    /** Returns whether a oneof of a schema has two fields that can both have a value in an older one. */
+    public static boolean joinsFields(TreeSchema newer, TreeSchema older) {
+        List<OneofDescriptor> joining = new ArrayList<>();
+        new SchemaWalk() {
+            @Override
+            protected void messages(Descriptor type, Descriptor was) {
+                type.getRealOneofs().stream()
+                        .filter(oneof -> origins(oneof, was) > 1)
+                        .forEach(joining::add);
+            }
+        }.walk(newer.types.root(), older.types.root());
+        return !joining.isEmpty();
+    }
+
+    /** Counts the oneofs and the plain fields of an older message from which the members of a oneof come. */
+    private static long origins(OneofDescriptor oneof, Descriptor older) {
+        return oneof.getFields().stream()
+                .flatMap(member -> Stream.ofNullable(older.findFieldByNumber(member.getNumber())))
+                .map(field -> Objects.requireNonNullElse(field.getRealContainingOneof(), field))
+                .distinct()
+                .count();
     }
 }
