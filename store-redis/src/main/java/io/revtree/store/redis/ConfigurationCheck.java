@@ -64,7 +64,9 @@ final class ConfigurationCheck {
                         Command.of("INFO", "memory"),
                         Command.of("INFO", "persistence")),
                 settings.requestTimeout());
-        lacksAppendOnlyFile = Command.text(replies.get(2)).contains("aof_enabled:0");
+        // Redis reports the file as off while it loads it.
+        String persistence = Command.text(replies.get(2));
+        lacksAppendOnlyFile = persistence.contains("aof_enabled:0") && !persistence.contains("loading:1");
         String policy = replies.get(0) instanceof List<?> setting && setting.size() == 2
                 ? Command.text(setting.get(1))
                 : policyIn(Command.text(replies.get(1)));

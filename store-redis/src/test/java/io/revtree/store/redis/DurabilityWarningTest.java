@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DurabilityWarningTest {
 
     @ParameterizedTest
-    @CsvSource({"+aof_enabled:0, 1", "+aof_enabled:1, 0", "-NOPERM no INFO, 0"})
+    @CsvSource({"+aof_enabled:0, 1", "+aof_enabled:1, 0", "+loading:1 aof_enabled:0, 0", "-NOPERM no INFO, 0"})
     void onlyTheFirstWriteWarnsOfAMissingAppendOnlyFile(String persistence, int warnings) throws IOException {
         PrintStream err = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
