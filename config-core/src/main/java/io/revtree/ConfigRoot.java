@@ -1215,8 +1215,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * together.
          *
          * <p>All migrations can have the program's present schema: neighbours with the same schema run as one commit. That commit passes the
-         * rules of the tree, but not the checks and observers of this builder. It leaves the rules of
-         * unchanged fields as they are stored.
+         * rules of the tree, but not the checks and observers of this builder. It leaves the rules of unchanged fields as they are stored.
+         * Migrations that only drop fields change nothing else, so running instances go on.
          *
          * @param migration a {@linkplain Migration#named named} migration
          * @return this builder

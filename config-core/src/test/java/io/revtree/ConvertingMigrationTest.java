@@ -373,7 +373,7 @@ class ConvertingMigrationTest extends MigratedTrees {
     }
 
     @Test
-    void onlyAMoveWarnsThatThePreviousProgramCannotReturn() {
+    void warningsNameTheEffectOnThePreviousProgram() {
         assertThat(root.prepareMigration(Migration.to(schema("-legacy", "Dev: string legacy = 20")), nodes -> {})
                         .warnings())
                 .singleElement()
@@ -382,6 +382,10 @@ class ConvertingMigrationTest extends MigratedTrees {
         assertThat(root.prepareMigration(
                                 Migration.to(schema("-unused", "-metric", "Route: int64 metric = 2")), nodes -> {})
                         .warnings())
+                .singleElement()
+                .asString()
+                .contains("this is a conversion", "running programs");
+        assertThat(root.prepareMigration(dropping("unused"), nodes -> {}).warnings())
                 .isEmpty();
     }
 

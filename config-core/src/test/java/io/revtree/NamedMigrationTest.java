@@ -3,6 +3,8 @@ package io.revtree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
 import io.revtree.store.tck.FaultyStore.Call;
@@ -155,11 +157,48 @@ class NamedMigrationTest extends MigratedTrees {
     void theFieldOfAnotherReleaseGoesOnlyIfItIsDropped() {
         program(schema("Dev: string team = 20")).upgradeSchema("withdrawn");
 
-        assertThatThrownBy(() -> start(store, dropping("legacy").named("v3")))
+        assertThatThrownBy(() -> root.migrate(dropping("legacy").named("v3")))
                 .isInstanceOf(SchemaMismatchException.class)
                 .hasMessageContainingAll("migration v3", "--drop t.Dev.team", "drop(\"t.Dev.team\")");
         assertThat(names(root)).isEmpty();
         assertThat(names(start(store, dropping("legacy", "team").named("v3")))).containsExactly("v3");
+    }
+
+    @Test
+    void aDropAtTheStartLeavesTheRestOfTheStoredSchemaSoThatRunningInstancesGoOn() {
+        program(schema("Dev: enum.t.Mode mode = 20", "Dev: .t.Bgp bgp = 21", "Dev: string team = 22"))
+                .upgradeSchema("v1");
+        FileDescriptorSet.Builder files =
+                schema("-legacy", "Dev: enum.t.Mode mode = 20", "Dev: .t.Bgp bgp = 21").files().toBuilder();
+        FileDescriptorProto.Builder file = files.getFileBuilder(1);
+        file.getEnumTypeBuilder(0).removeValue(2);
+        file.getMessageTypeBuilder(3).setName("Peering");
+        file.getMessageTypeBuilder(1).getFieldBuilderList().stream()
+                .filter(field -> field.getName().equals("bgp"))
+                .forEach(field -> field.setTypeName(".t.Peering"));
+        Schema tidied = Schema.of(files.build(), "t.Root");
+        ConfigRoot running = program(tidied);
+
+        ConfigRoot next = start(store, Migration.to(tidied).drop("legacy").named("v2"));
+
+        assertThat(next.diff("main~1", "main").schemaChanges())
+                .extracting(SchemaChange::text)
+                .containsExactlyInAnyOrder("- field t.Dev.legacy = 3: string", "+ migration v2");
+        running.setField("/devs/b", "note", "runs");
+        next.setField("/devs/b", "unused", "too");
+        assertThat(text(root.refresh(), "/devs/b")).isEqualTo("{id:b,note:runs,unused:too}");
+    }
+
+    @Test
+    void aStartConvertsOnlyForAMigrationThatDoesMoreThanDrop() {
+        Migration widening = Migration.to(schema("-legacy", "-metric", "Route: int64 metric = 2"));
+        Migration drop = widening.drop("legacy").named("v2");
+
+        assertThatThrownBy(() -> start(store, drop))
+                .isInstanceOf(SchemaMismatchException.class)
+                .hasMessageContainingAll("migration v2", "metric", "a named migration without steps");
+        assertThat(names(root)).isEmpty();
+        assertThat(names(start(store, drop, widening.named("widen")))).containsExactly("v2", "widen");
     }
 
     @Test
@@ -181,6 +220,9 @@ class NamedMigrationTest extends MigratedTrees {
         assertThatThrownBy(() -> root.migrate(
                         Migration.to(schema("-unused")).drop("unusd").named("v2")))
                 .hasMessageContaining("lacks t.Dev.unused");
+        assertThatThrownBy(() -> start(
+                        store, Migration.to(schema("-legacy")).drop("legcy").named("v2")))
+                .hasMessageContainingAll("no field legcy", "t.Dev.legacy");
     }
 
     @Test

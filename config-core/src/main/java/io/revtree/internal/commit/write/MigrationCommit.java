@@ -105,6 +105,9 @@ public final class MigrationCommit implements PreparedCommit {
                     "a program with the previous schema can never use this branch again, since no migration can return "
                             + SchemaProblems.firstOf(moved)
                             + " to a freed number; to keep a way back, add the new field, write both, and drop the old one later");
+        } else if (next.plan.steps().rewrite() != null && !next.decision.isRepetition()) {
+            warnings.add(
+                    "this is a conversion, even if no value changes; running programs with a schema of their own fail on this branch until they are started again with the new one");
         }
         return warnings;
     }

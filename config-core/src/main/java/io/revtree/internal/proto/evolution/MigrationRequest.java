@@ -14,6 +14,10 @@ public record MigrationRequest(List<String> drops, List<Move> moves, List<Mappin
 
     public static final MigrationRequest NONE = new MigrationRequest(List.of(), List.of(), List.of());
 
+    boolean hasOnlyDrops() {
+        return !drops.isEmpty() && moves.isEmpty() && mappings.isEmpty();
+    }
+
     /** Returns the names of the fields of all steps. */
     Stream<String> fields() {
         return Stream.of(

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * its migrations the schema of its present classes.
  *
  * @param requests the steps by the names of their migrations, oldest first
- * @param keepsOptions true at the start of a program, which like its other commits must not change the owner's rules
+ * @param isAtStart true at the start of a program, which like its other commits must not change the owner's rules
  */
-public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> requests, boolean keepsOptions)
+public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> requests, boolean isAtStart)
         implements MigrationPlanner {
 
     @Override
@@ -84,7 +84,9 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                 all.mappings().stream()
                         .filter(mapping -> !absent.contains(mapping.field()) && !idle.contains(mapping))
                         .toList());
-        SchemaMigration migration = SchemaMigration.of(stored, target, request);
+        SchemaMigration migration = isAtStart && pending.stream().allMatch(MigrationRequest::hasOnlyDrops)
+                ? StartupDrop.of(stored, target, request, absent)
+                : SchemaMigration.of(stored, target, request);
         absent.forEach(field -> refuseNewName(field, migration));
         migration.refuseImplicitRemovals("a named migration");
 
@@ -100,7 +102,7 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
         }
         warnings.addAll(edited(stored.migrations()));
         return new Plan(
-                keepsOptions ? migration.keepingOptionsOf(stored) : migration,
+                isAtStart ? migration.keepingOptionsOf(stored) : migration,
                 names.stream().map(this::recorded).toList(),
                 false,
                 warnings);

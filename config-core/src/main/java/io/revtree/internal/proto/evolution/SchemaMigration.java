@@ -61,10 +61,7 @@ public record SchemaMigration(
         TreeSchema newer = CombinedSchemas.withAnyTypesOf(given, older);
         Set<String> names = given.types.byName().keySet();
         FieldPairing plain = new FieldPairing(older, newer, names, Set.of(), Map.of());
-        Set<FieldDescriptor> drops = new LinkedHashSet<>();
-        request.drops()
-                .forEach(
-                        name -> Stream.ofNullable(droppedBy(name, older, plain)).forEach(drops::add));
+        Set<FieldDescriptor> drops = droppedBy(request, older, plain);
         FieldPairing pairing = new FieldPairing(older, newer, names, drops, moves(request, drops, plain));
         refuseSplit(pairing);
         RewritePlan plan = new RewritePlan(older, newer, pairing, mappings(request, pairing));
@@ -335,6 +332,13 @@ public record SchemaMigration(
                 migrations.stream().map(MigrationLog.Entry::described).toList());
     }
 
+    /** Returns the stored fields that a request drops, given the pairing of the two schemas without any steps. */
+    static Set<FieldDescriptor> droppedBy(MigrationRequest request, TreeSchema older, FieldPairing plain) {
+        return request.drops().stream()
+                .flatMap(name -> Stream.ofNullable(droppedBy(name, older, plain)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
     /** Returns the field with a name; null if an earlier migration has removed it, so that a script can be run again. */
     private static @Nullable FieldDescriptor droppedBy(String name, TreeSchema older, FieldPairing plain) {
         List<FieldDescriptor> missing = plain.links.keySet().stream()
@@ -383,7 +387,7 @@ public record SchemaMigration(
                                 && schema.types.field(field.toString()) != null);
     }
 
-    private static void refuseSplit(FieldPairing pairing) {
+    static void refuseSplit(FieldPairing pairing) {
         List<String> split = pairing.allLinks()
                 .filter(link -> link.from().size() == 1 && pairing.removed.contains(link.source()))
                 .map(link -> link.source().getFullName())
