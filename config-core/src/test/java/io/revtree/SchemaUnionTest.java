@@ -15,6 +15,7 @@ import io.revtree.store.KvStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,12 @@ import org.junit.jupiter.api.Test;
 class SchemaUnionTest {
 
     /** A field of {@code Dev}, and a value of it. */
-    private record Kind(String field, String value) {}
+    private record Kind(String field, String value) {
+
+        String name() {
+            return value.substring(0, value.indexOf(':'));
+        }
+    }
 
     private static final List<Kind> KINDS = List.of(
             new Kind("uint32 mtu = 2", "mtu:9000"),
@@ -126,6 +132,44 @@ class SchemaUnionTest {
                 program.close();
             }
             opened.clear();
+        }
+    }
+
+    @Test
+    void aDropAtTheStartOfAnyReleaseTakesOneFieldAndStopsNoProgram() {
+        long first = Long.getLong("revtree.seed", 1);
+        for (long seed = first; seed < first + Rounds.of(400); seed++) {
+            opened.forEach(ConfigRoot::close);
+            opened.clear();
+            store.close();
+            store = Sample.store();
+            Random random = new Random(seed * 7_919);
+            Schema all = schema(file(KINDS.stream().map(Kind::field).toArray(String[]::new)))
+                    .build();
+            ConfigRoot oldest = open(all);
+            Function<Kind, String> value = kind -> "{id:" + kind.name() + "," + kind.value() + "}";
+            KINDS.forEach(kind -> oldest.add("/devs", dev(all, value.apply(kind))));
+            List<Kind> left = new ArrayList<>(KINDS);
+            for (int release = 0; release < 3; release++) {
+                String dropped = left.remove(random.nextInt(left.size())).name();
+                Stream<String> kept =
+                        left.stream().filter(kind -> random.nextInt(4) > 0).map(Kind::field);
+                Stream<String> added = Stream.of("string r" + release + " = 2" + release);
+                Schema schema = schema(file(Stream.concat(kept, added).toArray(String[]::new)))
+                        .build();
+                opened.add(ConfigRoot.builder(store, schema)
+                        .migration(Migration.to(schema).drop("Dev." + dropped).named(dropped))
+                        .load());
+
+                for (ConfigRoot program : opened) {
+                    program.move("/devs/" + dropped, "/devs/away");
+                    program.move("/devs/away", "/devs/" + dropped);
+                }
+                assertThat(stored("/devs/" + dropped)).as("seed %s", seed).isEqualTo("{id:" + dropped + "}");
+                assertThat(stored("/"))
+                        .as("seed %s", seed)
+                        .contains(left.stream().map(value).toList());
+            }
         }
     }
 
