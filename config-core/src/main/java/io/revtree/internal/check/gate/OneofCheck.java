@@ -57,9 +57,8 @@ public final class OneofCheck {
             if (oneof != null && other != null && other != field) {
                 throw new SchemaMismatchException(
                         place + " has values in both " + other.getName() + " and " + field.getName()
-                                + ", and the new oneof " + oneof.getFullName()
-                                + " would lose one; first clear one of them in all such nodes,"
-                                + " with the shell or the previous program");
+                                + ", and the oneof " + oneof.getFullName()
+ + " would lose one; first clear one of them in all such nodes, as with revtree set");
             }
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 check(place, field.getMessageType(), own, cursor.from(), cursor.end());

@@ -131,7 +131,10 @@ public record SchemaMigration(
                 && !was.toProto().hasTypeName();
     }
 
-    /** Returns this migration with the owner's options as they are stored. New fields get their own, and so do converted ones but for {@link #storedRules}. */
+    /**
+     * Returns this migration with the owner's options as they are stored. New and converted fields get their own, except for
+     * {@link #storedRules}.
+     */
     SchemaMigration keepingOptionsOf(TreeSchema stored) {
         List<FieldDescriptor> gone = Stream.concat(
                         steps.removed().stream().map(RemovedField::toString),
