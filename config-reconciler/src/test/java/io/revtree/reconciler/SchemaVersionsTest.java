@@ -91,6 +91,34 @@ class SchemaVersionsTest extends Campuses {
     }
 
     @Test
+    void aContainerThatIsStoredUnderAnotherNameIsAProblemAndNotAnEmptyFleet() throws Exception {
+        create(2);
+        rename(SITES, "buildings");
+        ConfigRoot program = closing(ConfigRoot.load(store, Campus.getDefaultInstance()));
+        start(program);
+
+        assertThat(status(program).problem()).contains("sites", "buildings", "upgradeSchema");
+        program.upgradeSchema("rename");
+        assertThat(arrived(program)).containsExactly("s0", "s1");
+    }
+
+    @Test
+    void aRunningProgramReadsTheRecordsOfChildrenThatWereDropped() {
+        ConfigRoot full = create(3);
+        full.add(path("s0") + "/ports", Port.newBuilder().setNumber(1).build());
+        ConfigRoot omitting = lacking(Switch.getDescriptor(), "ports");
+        reconcile(omitting);
+        full.reconcilers().pause("push", "ada");
+        closing(ConfigRoot.load(store))
+                .migrate(Migration.to(without(Campus.getDefaultInstance(), Switch.getDescriptor(), "ports"))
+                        .drop("ports"));
+
+        assertThat(omitting.reconcilers().unsent("push", path("s0")).changes()).hasSize(1);
+        omitting.reconcilers().resume("push");
+        assertThat(reconcile(omitting)).containsExactly("s0?");
+    }
+
+    @Test
     void aNewerProgramReconcilesAContainerThatIsNotStoredYet() throws Exception {
         ConfigRoot.create(store, changed(SITES, old -> {}, true)).close();
         ConfigRoot newer = closing(ConfigRoot.load(store, Campus.getDefaultInstance()));

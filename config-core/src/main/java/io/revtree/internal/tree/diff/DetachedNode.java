@@ -43,8 +43,7 @@ public final class DetachedNode {
         var type = ResolvedPath.of(tree.context().rootType(), path).toNode().type();
         this.node = content == null
                 ? null
-                : new MessageSplitter(tree.context(), false, null)
-                        .node(type, type.parse(content.toByteArray()), null, path);
+                : MessageSplitter.detached(tree.context()).node(type, type.parse(content.toByteArray()), null, path);
     }
 
     /** Returns an encoded node without the children that an older version of its type lacks, as a deep read by that version would. */

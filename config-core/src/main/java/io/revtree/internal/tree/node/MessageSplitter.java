@@ -34,11 +34,22 @@ public final class MessageSplitter {
     private final TreeContext context;
     private final boolean strict;
     private final @Nullable FieldFilter filter;
+    private final boolean isForWrite;
 
     public MessageSplitter(TreeContext context, boolean strict, @Nullable FieldFilter filter) {
+        this(context, strict, filter, true);
+    }
+
+    private MessageSplitter(TreeContext context, boolean strict, @Nullable FieldFilter filter, boolean isForWrite) {
+        this.isForWrite = isForWrite;
         this.filter = filter;
         this.context = context;
         this.strict = strict;
+    }
+
+    /** Returns a splitter for nodes that never join a tree. Children that the program lacks stay in them as unknown fields. */
+    public static MessageSplitter detached(TreeContext context) {
+        return new MessageSplitter(context, false, null, false);
     }
 
     /** Returns the own fields of a message, which must not contain children. */
@@ -70,7 +81,7 @@ public final class MessageSplitter {
         MessageShape shape = older == null ? type.shape() : older.shape();
         Canonical.Split split = Canonical.split(shape, wire);
         String unknown = Fields.unknownChild(shape, older == null ? codec.shape() : older.joined(), split.own());
-        if (unknown != null) {
+        if (unknown != null && isForWrite) {
             throw new TypeMismatchException(
                     at.toString(),
                     "the message carries children in field " + unknown
@@ -162,7 +173,7 @@ public final class MessageSplitter {
         if (existing == null) {
             existing = context.unset(type);
         }
-        own = admitted(existing, updated(existing, given, own), at);
+        own = isForWrite ? admitted(existing, updated(existing, given, own), at) : own;
         Node node = existing;
         if (!existing.ownEquals(own)) {
             if (present) {

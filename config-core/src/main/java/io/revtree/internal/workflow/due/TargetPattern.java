@@ -53,6 +53,30 @@ public record TargetPattern(PathPattern pattern) {
         }
     }
 
+    /** Checks that a program's pattern has the stored names of its fields. Otherwise it would match nothing, and all would seem applied. */
+    public void checkNames(NodeType program, NodeType stored) {
+        NodeType own = program;
+        NodeType theirs = stored;
+        List<String> segments = pattern.segments();
+        for (int at = 0; at < segments.size(); ) {
+            String name = segments.get(at);
+            ChildField field = own.child(name);
+            ChildField same = field == null ? null : theirs.child(field.number());
+            if (field == null || same == null) {
+                return;
+            }
+            if (!same.name().equals(name)) {
+                throw new InvalidPathException(
+                        toString(),
+                        name + " is called " + same.name()
+                                + " in the stored schema; store the program's name with upgradeSchema or revtree schema");
+            }
+            at += field.isContainer() ? 2 : 1;
+            own = field.type();
+            theirs = same.type();
+        }
+    }
+
     /** Checks that all targets are of a class. */
     public void checkType(Tree tree, Class<? extends Message> wanted) {
         var matched = tree.types(pattern);

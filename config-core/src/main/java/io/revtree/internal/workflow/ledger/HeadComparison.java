@@ -107,7 +107,11 @@ final class HeadComparison {
                 .setEra(head.era())
                 .build();
         if (records.resultCount() > 0 || records.pending().findAny().isPresent()) {
-            pattern.check(head.tree()); // without targets, it may name a field that its program has not stored yet
+            pattern.check(head.tree());
+        } else { // without targets, it may name a field that its program has not stored yet
+            pattern.checkNames(
+                    repository.context(commit.schema()).rootType(),
+                    head.tree().context().rootType());
         }
         boolean isRepaired = records.header().getIncomplete() && ReadableTargets.list(pattern, head.tree(), path -> {});
         if (next.equals(cursor) && !isRepaired) {
