@@ -190,6 +190,25 @@ class NamedMigrationTest extends MigratedTrees {
     }
 
     @Test
+    void aDropWarnsIfTheTreeNeverHadTheFieldThatMayReplaceIt() {
+        try (CapturedLog log = new CapturedLog()) {
+            start(
+                    store,
+                    Migration.to(schema("-note", "Route: string via = 20"))
+                            .drop("note")
+                            .named("v2"));
+            assertThat(log.text()).doesNotContain("never had");
+
+            start(
+                    store,
+                    Migration.to(schema("-note", "-legacy", "Dev: string team = 20"))
+                            .drop("legacy")
+                            .named("v3"));
+            assertThat(log.text()).contains("drops t.Dev.legacy", "never had t.Dev.team");
+        }
+    }
+
+    @Test
     void aStartConvertsOnlyForAMigrationThatDoesMoreThanDrop() {
         Migration widening = Migration.to(schema("-legacy", "-metric", "Route: int64 metric = 2"));
         Migration drop = widening.drop("legacy").named("v2");

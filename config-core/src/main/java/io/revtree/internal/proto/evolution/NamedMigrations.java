@@ -2,6 +2,7 @@ package io.revtree.internal.proto.evolution;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.MigrationRequest.Mapping;
 import io.revtree.internal.proto.evolution.MigrationRequest.Move;
 import io.revtree.internal.proto.schema.MigrationLog;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -100,12 +102,32 @@ public record NamedMigrations(TreeSchema target, Map<String, MigrationRequest> r
                     "programs of release 0.4 and earlier cannot read a schema with named migrations; any that has the store open fails"
                             + " on this branch from this commit on, and commits nothing");
         }
+        warnings.addAll(uncopied(stored, migration));
         warnings.addAll(edited(stored.migrations()));
         return new Plan(
                 isAtStart ? migration.keepingOptionsOf(stored) : migration,
                 names.stream().map(this::recorded).toList(),
                 false,
                 warnings);
+    }
+
+    /** Returns a warning for each dropped field with new siblings. The branch may have skipped the release that copies its values. */
+    private List<String> uncopied(TreeSchema stored, SchemaMigration migration) {
+        Map<String, List<String>> added = new LackedFields(target, stored)
+                .all().stream()
+                        .filter(field -> !migration.filled().contains(field))
+                        .collect(Collectors.groupingBy(NamedMigrations::messageOf));
+        return migration.dropped().stream()
+                .filter(field -> added.containsKey(messageOf(field)))
+                .map(
+                        field -> "this drops " + field + " from a branch that never had "
+                                + SchemaProblems.firstOf(added.getOrDefault(messageOf(field), List.of()))
+                                + "; if that replaces it, copy the values from the commit before the migration, before you resume any reconciler")
+                .toList();
+    }
+
+    private static String messageOf(String field) {
+        return field.substring(0, field.lastIndexOf('.'));
     }
 
     /** Returns whether a mapped field neither stays nor goes. A mistyped drop or move is noticed by the field that it leaves behind. */
