@@ -31,13 +31,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides which schema a commit links. It is that of the head, unless the schema of the program has more. If each has
@@ -50,8 +47,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Schemas {
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.repository.Schemas");
-
     private final ObjectReader reader;
     private final TreeSchema program;
     private final StoredObject stored;
@@ -59,7 +54,7 @@ public final class Schemas {
     private final SchemaCache cache;
     private final ConcurrentMap<BlobId, BlobId> next = new ConcurrentHashMap<>();
     private final Set<BlobId> withSameNumbers = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final SchemaWarnings warnings;
     private final ConcurrentMap<BlobId, MigrationLog> logs = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> unstored = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> unknown = new ConcurrentHashMap<>();
@@ -83,6 +78,7 @@ public final class Schemas {
         this.isOwn = isOwn;
         this.programEra = new AtomicInteger(isOwn ? -1 : program.migrations().era());
         this.cache = new SchemaCache(isOwn ? null : program);
+        this.warnings = new SchemaWarnings(program);
         this.reader = reader;
         this.program = program;
         this.stored = stored;
@@ -201,8 +197,13 @@ public final class Schemas {
         }
         BlobId known = next.get(head);
         if (known == null) {
+            boolean isOpening = programEra.get() < 0; // later schemas may be those of old commits
             known = compare(head);
-            warnOfPlainFields(known);
+            warnings.ofPlainFields(read(known));
+            if (isOpening) {
+                warnings.ofOtherNames(read(head));
+                warnings.ofIdleRules(read(known));
+            }
             next.put(head, known);
         }
         return known;
@@ -238,20 +239,6 @@ public final class Schemas {
             }
         }
         return idOf(withOptionsOf(withAnyTypesOf(own, theirs), theirs), program, stored.id());
-    }
-
-    /** Warns once if the program marks fields as secrets that a schema of the tree does not. */
-    private void warnOfPlainFields(BlobId linked) {
-        List<String> plain = program.hasSecrets()
-                ? SecretComparison.changes(read(linked), program).marked()
-                : List.of();
-        if (!plain.isEmpty() && !hasWarned.getAndSet(true)) {
-            LOG.warn(
-                    "The program marks fields as secrets that the tree stores in plain text. To seal them, call"
-                            + " upgradeSchema, or run: revtree schema --secret {}{}",
-                    String.join(" --secret ", plain),
-                    read(linked).sealingKey() == null ? " --seal-with FILE (revtree keygen FILE makes a key)" : "");
-        }
     }
 
     /** Returns the id of a schema that was made from another one, whose id is known. */

@@ -8,6 +8,7 @@ import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Comparison that finds the fields and enum values whose name has another number in a newer schema. Values are stored by
@@ -40,11 +41,34 @@ final class MovedNames extends SchemaWalk {
     @Override
     protected void enums(EnumDescriptor older, EnumDescriptor newer) {
         for (EnumValueDescriptor value : older.getValues()) {
-            EnumValueDescriptor named = newer.findValueByName(value.getName());
+            EnumValueDescriptor named = namesake(value, newer);
             if (named != null) {
                 compare(older.getFullName() + "." + value.getName(), value.getNumber(), named.getNumber());
             }
         }
+    }
+
+    /**
+     * Returns the value with the same name in another version of an enum; null if there is none. A new name counts too if it only adds or
+     * omits the enum's name as a prefix: linters demand that prefix together with a new first value, which shifts the others.
+     */
+    static @Nullable EnumValueDescriptor namesake(EnumValueDescriptor value, EnumDescriptor version) {
+        EnumValueDescriptor exact = version.findValueByName(value.getName());
+        return exact != null
+                ? exact
+                : version.getValues().stream()
+                        .filter(other -> value.getType().findValueByName(other.getName()) == null)
+                        .filter(other -> isPrefixed(other, value.getName()) || isPrefixed(value, other.getName()))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private static boolean isPrefixed(EnumValueDescriptor value, String bare) {
+        String name = value.getName();
+        return name.endsWith("_" + bare)
+                && name.substring(0, name.length() - bare.length())
+                        .replace("_", "")
+                        .equalsIgnoreCase(value.getType().getName());
     }
 
     private void compare(String name, int was, int now) {

@@ -42,7 +42,7 @@ public final class SchemaChanges extends SchemaWalk {
     private final Set<String> matchedAfter = new HashSet<>();
     private final List<SchemaChange> lines = new ArrayList<>();
     private final OptionChanges options = new OptionChanges(this::add);
-    private boolean renames;
+    private final List<String> renamings = new ArrayList<>();
 
     /** The declarations of the older version whose rules are in force. */
     private final Set<GenericDescriptor> ruled;
@@ -66,16 +66,21 @@ public final class SchemaChanges extends SchemaWalk {
         return compared(older, newer, ownerOptions).lines;
     }
 
+    /** Returns the new and the old name of each renamed field and enum value, for people. */
+    public static List<String> renamings(TreeSchema older, TreeSchema newer) {
+        return compared(older, newer, List.of()).renamings;
+    }
+
     /** Returns whether a field or an enum value has another name. */
     public static boolean renames(TreeSchema older, TreeSchema newer) {
-        return compared(older, newer, List.of()).renames;
+        return !renamings(older, newer).isEmpty();
     }
 
     /** Does the same for two versions of one message, and the types that it holds. */
     public static boolean renames(TreeSchema older, Descriptor was, TreeSchema newer, Descriptor now) {
         SchemaChanges changes = new SchemaChanges(older, newer);
         changes.walk(now, was);
-        return changes.renames;
+        return !changes.renamings.isEmpty();
     }
 
     private static SchemaChanges compared(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
@@ -198,7 +203,7 @@ public final class SchemaChanges extends SchemaWalk {
         String old = described(was, before);
         String described = described(now, after);
         if (!was.getName().equals(now.getName())) {
-            renames = true;
+            renamings.add(now.getName() + " for " + was.getFullName());
             add("~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
         }
         if (!shape(was, before).equals(shape(now, after))) {
@@ -229,7 +234,7 @@ public final class SchemaChanges extends SchemaWalk {
                 continue;
             }
             if (named == null) {
-                renames = true;
+                renamings.add(value.getName() + " for " + was.getFullName());
                 add("~ enum value %s: is now called %s".formatted(described(was), value.getName()));
             }
             options.compare(

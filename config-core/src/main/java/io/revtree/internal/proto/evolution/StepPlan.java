@@ -106,16 +106,23 @@ final class StepPlan {
             EnumDescriptor older = link.source().getEnumType();
             EnumDescriptor newer = link.target().getEnumType();
             for (EnumValueDescriptor value : older.getValues()) {
-                EnumValueDescriptor same = newer.findValueByNumber(value.getNumber());
-                if (newer.findValueByName(value.getName()) == null
-                        && same != null
-                        && (older.findValueByName(same.getName()) == null
-                                || older.findValueByName(same.getName()).getNumber() == value.getNumber())) {
+                EnumValueDescriptor same = successor(value, newer);
+                if (same != null && !same.getName().equals(value.getName())) {
                     renamed.put(value.getName(), same.getName());
                 }
             }
         }
         return renamed;
+    }
+
+    private static @Nullable EnumValueDescriptor successor(EnumValueDescriptor value, EnumDescriptor newer) {
+        EnumValueDescriptor named = MovedNames.namesake(value, newer);
+        EnumValueDescriptor numbered = newer.findValueByNumber(value.getNumber());
+        if (named != null || numbered == null) {
+            return named;
+        }
+        EnumValueDescriptor rival = MovedNames.namesake(numbered, value.getType());
+        return rival == null || rival.getNumber() == value.getNumber() ? numbered : null;
     }
 
     /** Returns the old value of a mapping as a step spells it. */

@@ -374,6 +374,11 @@ public final class OwnerOptions {
         return filter((place, value) -> !others.values.containsKey(place));
     }
 
+    /** Returns the options that have another value, or none, in others for the same types. */
+    public OwnerOptions differingFrom(OwnerOptions others) {
+        return filter((place, value) -> !value.equals(others.get(place)));
+    }
+
     /** Returns the values that the options of a newer version of the types change. A rule that was off is never weakened. */
     public List<SchemaChange> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
         OwnerOptions before = canonical(types).carried(types, newerTypes);

@@ -1,0 +1,75 @@
+package io.revtree.internal.commit.repository;
+
+import com.google.protobuf.Descriptors.GenericDescriptor;
+import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.evolution.SchemaChanges;
+import io.revtree.internal.proto.evolution.SecretComparison;
+import io.revtree.internal.proto.option.OwnerOptions;
+import io.revtree.internal.proto.schema.TreeSchema;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs where a program's schema promises something that the stored one does not keep. The program's tests create new trees, and so never
+ * meet these differences. Thread-safe.
+ */
+final class SchemaWarnings {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.repository.Schemas");
+
+    private final TreeSchema program;
+    private final AtomicBoolean hasWarnedOfSecrets = new AtomicBoolean();
+
+    SchemaWarnings(TreeSchema program) {
+        this.program = program;
+    }
+
+    /** Warns once if the program marks fields as secrets that the schema of its next commit does not. */
+    void ofPlainFields(TreeSchema next) {
+        List<String> plain =
+                program.hasSecrets() ? SecretComparison.changes(next, program).marked() : List.of();
+        if (!plain.isEmpty() && !hasWarnedOfSecrets.getAndSet(true)) {
+            LOG.warn(
+                    "The program marks fields as secrets that the tree stores in plain text. To seal them, call"
+                            + " upgradeSchema, or run: revtree schema --secret {}{}",
+                    String.join(" --secret ", plain),
+                    next.sealingKey() == null ? " --seal-with FILE (revtree keygen FILE makes a key)" : "");
+        }
+    }
+
+    /** Warns of the program's rules that the schema of its next commit lacks. */
+    void ofIdleRules(TreeSchema next) {
+        if (!program.hasRules() && !next.hasRules()) {
+            return;
+        }
+        OwnerOptions enforced = next.hasRules() ? next.options.canonical(next.types) : OwnerOptions.NONE;
+        List<String> idle = program.options
+                .canonical(program.types)
+                .rules()
+                .carried(program.types, next.types)
+                .differingFrom(enforced)
+                .places(next.types)
+                .map(GenericDescriptor::getFullName)
+                .distinct()
+                .toList();
+        if (!idle.isEmpty()) {
+            LOG.warn(
+                    "The tree does not enforce the program's rules on {}. To replace the stored rules by them, call upgradeSchema, or run:"
+                            + " revtree schema --schema FILE",
+                    SchemaProblems.firstOf(idle));
+        }
+    }
+
+    /** Warns of renamings, since nothing tells them from the reuse of a number. */
+    void ofOtherNames(TreeSchema stored) {
+        List<String> renamed = SchemaChanges.renamings(stored, program);
+        if (!renamed.isEmpty()) {
+            LOG.warn(
+                    "The program has other names for numbers of the stored schema, and reads the stored values under them: {}."
+                            + " Unless these are renamings, stop the program, and give them unused numbers",
+                    SchemaProblems.firstOf(renamed));
+        }
+    }
+}
