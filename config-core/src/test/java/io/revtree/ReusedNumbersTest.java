@@ -24,6 +24,15 @@ class ReusedNumbersTest extends MigratedTrees {
     }
 
     @Test
+    void aProgramIsToldOfTheNamesThatTheTreeNumbersDifferently() {
+        try (CapturedLog log = new CapturedLog()) {
+            program(schema("-legacy", "Dev: string legacy = 20"));
+
+            assertThat(log.text()).contains("other numbers", "t.Dev.legacy is 3 in the tree and 20");
+        }
+    }
+
+    @Test
     void aPrefixDoesNotHideThatEnumValuesHaveShifted() {
         storeMode("EXTERNAL", withModes("INTERNAL", "EXTERNAL"));
         Schema shifted = withModes("MODE_UNSPECIFIED", "MODE_INTERNAL", "MODE_EXTERNAL");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -263,5 +264,26 @@ class SchemaVersionsTest extends Campuses {
 
         assertThat(reconcile(lacking(type, field))).containsExactly("s0?", "s1?");
         assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void aDriverThatHasAFieldUnderAnotherNumberSendsNoDefaultForIt() {
+        ConfigRoot stored = create(1);
+        FileDescriptorSet.Builder files = stored.head().schema().files().toBuilder();
+        files.getFileBuilder(files.getFileCount() - 1)
+                .getMessageTypeBuilder(Switch.getDescriptor().getIndex())
+                .getFieldBuilder(Switch.getDescriptor().findFieldByName("vlan").getIndex())
+                .setNumber(99);
+        ConfigRoot program = closing(ConfigRoot.builder(
+                        store, Schema.of(files.build(), Campus.getDescriptor().getFullName()))
+                .load());
+        List<Message> sent = new CopyOnWriteArrayList<>();
+
+        closing(Reconciler.builder(program, "push", SWITCHES, Message.class)
+                .start(target -> sent.add(target.wanted())));
+        await(() -> !sent.isEmpty() || status(stored).failing() > 0);
+
+        assertThat(sent).isEmpty();
+        assertThat(status(stored, "s0").error()).contains("Switch.vlan", "another number");
     }
 }

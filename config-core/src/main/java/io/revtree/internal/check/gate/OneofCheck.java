@@ -58,7 +58,7 @@ public final class OneofCheck {
                 throw new SchemaMismatchException(
                         place + " has values in both " + other.getName() + " and " + field.getName()
                                 + ", and the oneof " + oneof.getFullName()
- + " would lose one; first clear one of them in all such nodes, as with revtree set");
+                                + " would lose one; first clear one of them in all such nodes, as with revtree set");
             }
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 check(place, field.getMessageType(), own, cursor.from(), cursor.end());

@@ -2,6 +2,7 @@ package io.revtree.internal.commit.repository;
 
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.evolution.MovedNames;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.option.OwnerOptions;
@@ -70,6 +71,17 @@ final class SchemaWarnings {
                     "The program has other names for numbers of the stored schema, and reads the stored values under them: {}."
                             + " Unless these are renamings, stop the program, and give them unused numbers",
                     SchemaProblems.firstOf(renamed));
+        }
+    }
+
+    /** Warns of moved names. A program that is older than the reuse of a name has them too, so it may open the tree. */
+    void ofOtherNumbers(TreeSchema stored) {
+        List<String> moved = MovedNames.between(stored, program);
+        if (!moved.isEmpty()) {
+            LOG.warn(
+                    "The program has other numbers for names of the stored schema, and does not read their values: {}."
+                            + " Keep the stored numbers, or run a migration",
+                    SchemaProblems.firstOf(moved));
         }
     }
 }

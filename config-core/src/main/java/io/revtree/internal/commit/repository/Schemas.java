@@ -59,6 +59,7 @@ public final class Schemas {
     private final ConcurrentMap<BlobId, LackedFields> unstored = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> unknown = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, LackedFields> dropped = new ConcurrentHashMap<>();
+    private final ConcurrentMap<BlobId, LackedFields> renumbered = new ConcurrentHashMap<>();
     private final ConcurrentMap<BlobId, Boolean> joined = new ConcurrentHashMap<>();
 
     /** Negative until a program with its own schema has opened a branch. */
@@ -158,6 +159,11 @@ public final class Schemas {
                         : new LackedFields(program, FieldRemoval.withoutDropped(program, theirs)));
     }
 
+    /** Returns the program's fields that a schema has only under numbers which the program lacks. */
+    public LackedFields renumberedIn(BlobId linked) {
+        return lacked(renumbered, linked, theirs -> unstoredIn(linked).namedIn(unknownIn(linked)));
+    }
+
     /** Returns whether the program puts fields of a schema into one oneof. */
     public boolean joinsFieldsOf(BlobId linked) {
         return compared(joined, linked, false, theirs -> SchemaEvolution.joinsFields(program, theirs));
@@ -202,6 +208,7 @@ public final class Schemas {
             warnings.ofPlainFields(read(known));
             if (isOpening) {
                 warnings.ofOtherNames(read(head));
+                warnings.ofOtherNumbers(read(head));
                 warnings.ofIdleRules(read(known));
             }
             next.put(head, known);

@@ -31,13 +31,13 @@ public final class LackedFields {
     private static final String ANY = "google.protobuf.Any";
     private static final int DEPTH_MAX = 200;
 
-    public static final LackedFields NONE = new LackedFields();
+    public static final LackedFields NONE = new LackedFields(Map.of());
 
     private final Map<String, Descriptor> types;
     private final SortedSet<String> names = new TreeSet<>();
 
-    private LackedFields() {
-        this.types = Map.of();
+    private LackedFields(Map<String, Descriptor> types) {
+        this.types = types;
     }
 
     public LackedFields(TreeSchema schema, TreeSchema lacking) {
@@ -77,6 +77,13 @@ public final class LackedFields {
 
     public Set<String> all() {
         return Collections.unmodifiableSet(names);
+    }
+
+    /** Returns those whose names are among others too. */
+    public LackedFields namedIn(LackedFields others) {
+        LackedFields common = new LackedFields(types);
+        names.stream().filter(others.names::contains).forEach(common.names::add);
+        return common;
     }
 
     /** Returns those that occur in an encoded message of a type of the first schema, at any depth. */

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * Comparison that finds the fields and enum values whose name has another number in a newer schema. Values are stored by
  * number, so under such a schema a value that was written as {@code ON} would read as something else. Used once.
  */
-final class MovedNames extends SchemaWalk {
+public final class MovedNames extends SchemaWalk {
 
     private final List<String> moved = new ArrayList<>();
 
     private MovedNames() {}
 
     /** Returns a sentence for each moved name: of the types below the root, and of those that an Any can hold. */
-    static List<String> between(TreeSchema older, TreeSchema newer) {
+    public static List<String> between(TreeSchema older, TreeSchema newer) {
         MovedNames names = new MovedNames();
         names.walk(older.root().descriptor(), newer.root().descriptor());
         names.walkByName(older.types.byName(), newer.types.byName());

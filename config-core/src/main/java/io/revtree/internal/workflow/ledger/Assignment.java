@@ -10,6 +10,7 @@ import io.revtree.SchemaMismatchException;
 import io.revtree.SecretException;
 import io.revtree.internal.check.secrets.DriverSecrets;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.ReadHooks;
@@ -22,6 +23,7 @@ import io.revtree.internal.workflow.due.Spelling;
 import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,7 +128,7 @@ public final class Assignment {
         if (isRemoved()) {
             return null;
         }
-        refuseDropped(() -> Read.content(programPath().toString(), -1));
+        refuseMisread(() -> Read.content(programPath().toString(), -1));
         Message sealed = state.tree().read(ConfigPath.parse(path), -1);
         if (sealed.getSerializedSize() > BYTES_MAX) {
             throw new LimitExceededException(
@@ -228,25 +230,32 @@ public final class Assignment {
                     "a call makes at most " + Records.READS_MAX + " different reads; list their container instead");
         }
         reads.put(read.text(), state.intactDigest(read));
-        refuseDropped(() -> given);
+        refuseMisread(() -> given);
     }
 
     /**
-     * Refuses a read whose types have a field that the tree has dropped: the driver would send its default to the device. Branches without
-     * a named migration are exempt, since programs of release 0.4 may rely on these calls.
+     * Refuses a read whose types have a field that the tree has dropped, or has under another number: the driver would send its default to
+     * the device. A drop counts only on a branch with a named migration, since programs of release 0.4 may rely on these calls.
      */
-    private void refuseDropped(Supplier<Read> read) {
-        LackedFields dropped =
-                ledger.repository().schemas().droppedFrom(state.commit().schema());
-        Set<String> fields = isForAgent || dropped.isEmpty()
+    private void refuseMisread(Supplier<Read> read) {
+        if (!isForAgent) {
+            Schemas schemas = ledger.repository().schemas();
+            BlobId stored = state.commit().schema();
+            refuse(read, schemas.droppedFrom(stored), "a migration has dropped", "without the field");
+            refuse(read, schemas.renumberedIn(stored), "has another number in the stored schema", "with that number");
+        }
+    }
+
+    private void refuse(Supplier<Read> read, LackedFields misread, String reason, String release) {
+        Set<String> fields = misread.isEmpty()
                 ? Set.of()
-                : dropped.reachableFrom(
+                : misread.reachableFrom(
                         read.get().fieldsIn(programTree().context().rootType()));
         if (!fields.isEmpty()) {
             isOutdated = true;
             throw new SchemaMismatchException(
-                    "the program that runs this reconciler still has " + String.join(", ", fields)
-                            + ", which a migration has dropped, and its driver would read it as unset; replace that instance by a release without the field");
+                    "the program that runs this reconciler has " + String.join(", ", fields) + ", which " + reason
+                            + ", and its driver would read it as unset; replace that instance by a release " + release);
         }
     }
 
