@@ -190,6 +190,14 @@ class NamedMigrationTest extends MigratedTrees {
     }
 
     @Test
+    void theDropOfAFieldThatTheTreeNeverHadLeavesAnOmittedOne() {
+        start(store, Migration.to(schema("-legacy")).drop("Dev.team").named("v2"));
+
+        assertThat(names(root)).containsExactly("v2");
+        assertThat(text(root, "/devs/b")).contains("legacy:y");
+    }
+
+    @Test
     void aDropWarnsIfTheTreeNeverHadTheFieldThatMayReplaceIt() {
         try (CapturedLog log = new CapturedLog()) {
             start(

@@ -38,7 +38,7 @@ class ReusedNumbersTest extends MigratedTrees {
         Schema shifted = withModes("MODE_UNSPECIFIED", "MODE_INTERNAL", "MODE_EXTERNAL");
 
         assertThatThrownBy(() -> program(shifted).setField("/devs/c", "note", "n"))
-                .hasMessageContainingAll("another meaning", "EXTERNAL is 1 in the tree and 2");
+                .hasMessageContainingAll("another meaning", "EXTERNAL is 1 in the tree and 2", "revtree migrate");
         assertThatThrownBy(() -> root.migrate(Migration.to(shifted))).hasMessageContaining("reads as INTERNAL");
 
         program(withModes("MODE_INTERNAL", "MODE_EXTERNAL")).upgradeSchema("only a prefix");

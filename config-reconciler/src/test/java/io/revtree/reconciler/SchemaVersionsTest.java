@@ -224,6 +224,22 @@ class SchemaVersionsTest extends Campuses {
     }
 
     @Test
+    void eachChangeOfAnOmittedFieldIsLogged() {
+        ConfigRoot shell = create(3);
+        ConfigRoot omitting = lacking(Switch.getDescriptor(), "profile");
+        shell.setField(path("s0"), "profile", "lab");
+        shell.setField(path("s1"), "profile", "lab");
+        reconcile(omitting);
+        shell.setField(path("s0"), "profile", "office");
+        shell.setField(path("s1"), "vlan", 2);
+
+        try (CapturedLog log = new CapturedLog()) {
+            reconcile(omitting);
+            assertThat(log.text()).contains("Switch.profile", path("s0")).doesNotContain(path("s1"));
+        }
+    }
+
+    @Test
     void aCanaryThatCouldNotSeeAValueProvesNothingAboutIt() {
         ConfigRoot newer = create(6);
         ConfigRoot older = lacking(Switch.getDescriptor(), "profile");

@@ -10,13 +10,17 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.schema.TreeSchema;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
@@ -88,12 +92,29 @@ public final class LackedFields {
 
     /** Returns those that occur in an encoded message of a type of the first schema, at any depth. */
     public SortedSet<String> in(String type, ByteString message) {
-        SortedSet<String> found = new TreeSet<>();
-        search(type, message, 0, found);
-        return found;
+        return new TreeSet<>(valuesIn(type, message).keySet());
     }
 
-    private void search(String name, ByteString encoded, int depth, Set<String> found) {
+    /** Returns those whose values differ between two such messages. */
+    public List<String> changedBetween(String type, ByteString before, ByteString after) {
+        Map<String, List<Object>> was = valuesIn(type, before);
+        Map<String, List<Object>> now = valuesIn(type, after);
+        return names.stream()
+                .filter(name -> !Objects.equals(was.get(name), now.get(name)))
+                .toList();
+    }
+
+    private Map<String, List<Object>> valuesIn(String type, ByteString message) {
+        Map<String, List<Object>> values = new HashMap<>();
+        search(type, message, 0, (name, value) -> {
+            if (names.contains(name)) {
+                values.computeIfAbsent(name, absent -> new ArrayList<>()).add(value);
+            }
+        });
+        return values;
+    }
+
+    private void search(String name, ByteString encoded, int depth, BiConsumer<String, Object> found) {
         Descriptor type = types.get(name);
         try {
             if (type != null) {
@@ -104,11 +125,11 @@ public final class LackedFields {
         }
     }
 
-    private void search(Object value, int depth, Set<String> found) {
+    private void search(Object value, int depth, BiConsumer<String, Object> found) {
         if (value instanceof List<?> elements) {
             elements.forEach(element -> search(element, depth, found));
         } else if (value instanceof EnumValueDescriptor constant) {
-            note(constant.getFullName(), found);
+            found.accept(constant.getFullName(), constant);
         } else if (value instanceof Message message && depth < DEPTH_MAX) {
             Descriptor type = message.getDescriptorForType();
             if (type.getFullName().equals(ANY)) {
@@ -120,7 +141,7 @@ public final class LackedFields {
                         found);
             }
             message.getAllFields().forEach((field, held) -> {
-                note(field.getFullName(), found);
+                found.accept(field.getFullName(), held);
                 search(held, depth + 1, found);
             });
         }

@@ -71,7 +71,7 @@ public final class SchemaEvolution {
      * @throws SchemaMismatchException if a name has moved, with a list of all
      */
     public static void checkKeepsNumbers(TreeSchema schema, TreeSchema older) {
-        refuseMoved(MovedNames.between(older, schema), () -> "");
+        refuseMoved(MovedNames.between(older, schema), () -> SchemaMigration.remedy(older, schema));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.revtree.internal.proto.evolution;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +33,7 @@ final class StartupDrop {
         SchemaMigration.refuseSplit(pairing);
         List<FieldDescriptor> left =
                 pairing.removed.stream().filter(field -> !drops.contains(field)).toList();
-        if (!absent.isEmpty() && !left.isEmpty()) {
-            throw new SchemaMismatchException("the stored schema has no field " + absent.get(0)
-                    + ", but others that the program omits; correct the name, or add "
-                    + SchemaMigration.dropping(FieldNames.fullNames(left)));
-        }
+        absent.forEach(name -> refuseTypo(name, left));
         SchemaMigration removal = SchemaMigration.of(stored, FieldRemoval.without(stored, drops), request);
         List<String> differences = TreeSchema.differences(removal.result(), program);
         if (!differences.isEmpty()) {
@@ -47,5 +44,16 @@ final class StartupDrop {
                             + " a named migration without steps");
         }
         return removal;
+    }
+
+    /** A mistyped drop would be recorded as done. */
+    private static void refuseTypo(String name, List<FieldDescriptor> omitted) {
+        String simple = name.substring(name.lastIndexOf('.') + 1);
+        for (FieldDescriptor field : omitted) {
+            if (simple.equals(field.getName()) || Misspelling.nearest(simple, List.of(field.getName())) != null) {
+                throw new SchemaMismatchException(
+                        "the stored schema has no field " + name + "; did you mean " + field.getFullName() + "?");
+            }
+        }
     }
 }

@@ -52,11 +52,16 @@ final class UnseenFields {
                 .forEach(read -> unseen.addAll(unknown.reachableFrom(new Read(read.getRead()).fieldsIn(root))));
         result.addAllUnseen(unseen);
 
-        if (!records.header().getUnseenList().containsAll(unseen)) {
+        Set<String> news = new TreeSet<>(unseen);
+        records.header().getUnseenList().forEach(news::remove);
+        if (last.hasApplied() && !unseen.isEmpty()) {
+            news.addAll(unknown.changedBetween(type, last.getApplied().getState(), call.content()));
+        }
+        if (!news.isEmpty()) {
             LOG.warn(
-                    "This program lacks {}, which the input of {} has. Such calls count as applied without these values, and are"
+                    "This program lacks {}, so the device of {} does not get these values. The call counts as applied, and is"
                             + " repeated when an instance with these fields takes over",
-                    String.join(", ", unseen),
+                    String.join(", ", news),
                     call.path());
         }
         unseen.addAll(records.header().getUnseenList());
