@@ -38,7 +38,7 @@ public final class LackedFields {
     public static final LackedFields NONE = new LackedFields(Map.of());
 
     private final Map<String, Descriptor> types;
-    private final SortedSet<String> names = new TreeSet<>();
+    private final Set<String> names = new TreeSet<>();
 
     private LackedFields(Map<String, Descriptor> types) {
         this.types = types;
