@@ -32,7 +32,7 @@ public class EngineWriters extends SideBySide {
     @Param("2x4")
     public String writers;
 
-    /** Whether each update is a transaction, which reads the head first. */
+    /** The switch that makes each update a transaction, which reads the head first. */
     @Param("false")
     public boolean transacts;
 
