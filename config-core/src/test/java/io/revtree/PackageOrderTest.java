@@ -67,6 +67,8 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.records",
             "io.revtree.internal.workflow.lease",
             "io.revtree.internal.workflow.call",
+            "io.revtree.internal.workflow.state",
+            "io.revtree.internal.workflow.plan",
             "io.revtree.internal.workflow.rollout",
             "io.revtree.internal.workflow.due",
             "io.revtree.internal.workflow.report",

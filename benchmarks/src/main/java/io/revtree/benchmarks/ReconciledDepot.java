@@ -4,6 +4,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.benchmarks.proto.Depot;
 import io.revtree.benchmarks.proto.Line;
 import io.revtree.benchmarks.proto.Plan;
+import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -25,6 +26,7 @@ final class ReconciledDepot implements AutoCloseable {
     static final String NAME = "push";
     static final String LINES = "/lines/*";
 
+    private static final String REFUSED = "refused";
     private static final Duration HANG = Duration.ofMinutes(10);
     private static final int IMPORTED_AT_ONCE = 10_000;
 
@@ -87,6 +89,9 @@ final class ReconciledDepot implements AutoCloseable {
                     lastCallNanos = System.nanoTime();
                     target.view().exists("/plans/extra");
                     calls.release();
+                    if (target.wanted().getPlan().equals(REFUSED)) {
+                        throw new PermanentFailure("there is no such plan");
+                    }
                 });
         stop = () -> {
             reconciler.close();
@@ -103,7 +108,21 @@ final class ReconciledDepot implements AutoCloseable {
     }
 
     void changeOne() {
-        writer.setField("/lines/" + id(random.nextInt(lines)), "address", id(random.nextInt()));
+        change(random.nextInt(lines));
+    }
+
+    void change(int index) {
+        writer.setField("/lines/" + id(index), "address", id(random.nextInt()));
+    }
+
+    /** Gives all lines but the first a plan that the driver refuses. */
+    void spoilOthers() {
+        for (int first = 1; first < lines; first += IMPORTED_AT_ONCE) {
+            List<Integer> some = IntStream.range(first, Math.min(lines, first + IMPORTED_AT_ONCE))
+                    .boxed()
+                    .toList();
+            writer.transactVoid(edits -> some.forEach(index -> edits.setField("/lines/" + id(index), "plan", REFUSED)));
+        }
     }
 
     /** Changes the node that every call has read. */

@@ -36,6 +36,7 @@ public class RedisWaves extends SideBySide {
         public double wavesToPlain;
         public double canaryMillis;
         public double plainFirstMillis;
+        public double besideHeldMillis;
     }
 
     static Stream<Goal> goals() {
@@ -43,7 +44,13 @@ public class RedisWaves extends SideBySide {
                 goal("calls after a shared change", "per second", false, Double.NaN, "wavesPerSecond"),
                 goal("rate relative to no waves", "times", false, 0.8, "wavesToPlain"),
                 goal("shared commit to the first call", "ms", true, Double.NaN, "canaryMillis"),
-                goal("the same without waves", "ms", true, Double.NaN, "plainFirstMillis"));
+                goal("the same without waves", "ms", true, Double.NaN, "plainFirstMillis"),
+                goal(
+                        "an edit beside a halted fleet to its call, slowest of 20",
+                        "ms",
+                        true,
+                        1_000,
+                        "besideHeldMillis"));
     }
 
     private static Goal goal(String what, String unit, boolean isLimit, double goal, String counter) {
@@ -72,7 +79,25 @@ public class RedisWaves extends SideBySide {
             }
             results.wavesPerSecond = staged.perSecond();
             results.wavesToPlain = staged.perSecond() / plain.perSecond();
+            results.besideHeldMillis = slowestEditBesideHalt(depot);
         }
+    }
+
+    /** Each edit follows the last call at once, so it also waits for the end of that wave. */
+    private static double slowestEditBesideHalt(ReconciledDepot depot) {
+        depot.spoilOthers();
+        depot.change(0);
+        depot.awaitCalls(2); // with the canary
+        double slowest = 0;
+        for (int i = 0; i < 20; i++) {
+            Side edit = new Side();
+            edit.time(1, () -> {
+                depot.change(0);
+                depot.awaitCalls(1);
+            });
+            slowest = Math.max(slowest, edit.millis());
+        }
+        return slowest;
     }
 
     /** Times a change with a new instance, and returns the milliseconds until its first call. */

@@ -33,7 +33,9 @@ enum Action {
     RESUME(2),
     /** Every fourth script has these steps at fixed places, since the first one changes how all later commits arrive. */
     ROLL_OUT(0),
-    /** Every eighth script begins with this step, which keeps half of the devices from moving. */
+    /** The same scripts give all devices a harmful VLAN, and later a good one. */
+    SET_ALL(0),
+    /** Every fourth script begins with this step, half of them with waves. It keeps half of the devices from moving. */
     START_AGENTS(0),
     START_NOTIFICATIONS(0),
     RESTORE_BACKUP(1),

@@ -5,7 +5,9 @@ import io.revtree.SealedText;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Target;
+import io.revtree.reconciler.TargetAbsent;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,10 @@ final class AddressedDevices implements Driver<Message> {
 
     private static final List<String> FIELDS = List.of("name", "vlan", "note", "pw", "pin");
 
+    final HarmedDevices harmed = new HarmedDevices();
+
     private final Scheduler scheduler;
+    private final Map<String, String> addresses = new HashMap<>();
     private final Map<String, Map<String, String>> configurations = new TreeMap<>();
     private final Set<List<String>> received = new HashSet<>();
     private final Set<String> readers = new HashSet<>();
@@ -32,6 +37,7 @@ final class AddressedDevices implements Driver<Message> {
     private final Set<String> contested = new HashSet<>();
 
     private boolean refusesBadVlan = true;
+    private Values served = Values.NONE;
 
     AddressedDevices(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -49,8 +55,8 @@ final class AddressedDevices implements Driver<Message> {
             readers.remove(target.path());
         }
         // A driver may connect before it reads its input, or afterwards, as revtree reconcile does.
-        if (target.path().startsWith(User.B.site())) {
-            connect(address);
+        if (target.path().startsWith(User.B.site()) && unreachable.contains(address)) {
+            throw new TargetAbsent(address + " is off");
         }
         String profile = "/profs/" + Values.text(node, "prof");
         Values input = Values.of(target.path(), node)
@@ -60,6 +66,8 @@ final class AddressedDevices implements Driver<Message> {
         }
         scheduler.rest(scheduler.random().nextLong(TimeUnit.MILLISECONDS.toNanos(5)));
         connect(address);
+        addresses.put(target.path(), address);
+        harmed.receives(address, target.isRemoved() ? "" : Values.text(node, "vlan"), () -> served);
         if (target.isRemoved()) {
             configurations.remove(address);
             return;
@@ -70,6 +78,16 @@ final class AddressedDevices implements Driver<Message> {
         Map<String, String> configuration = configuration(input, target.path());
         configurations.put(address, configuration);
         configuration.forEach((field, value) -> received.add(List.of(address, field, value)));
+    }
+
+    void check(List<String> targets) throws IOException {
+        if (targets.stream().anyMatch(path -> harmed.isHarmed(addresses.getOrDefault(path, "")))) {
+            throw new IOException("packets are lost");
+        }
+    }
+
+    boolean isReachable(String address) {
+        return !unreachable.contains(address);
     }
 
     private void connect(String address) throws IOException {
@@ -107,6 +125,7 @@ final class AddressedDevices implements Driver<Message> {
 
     void acceptAll() {
         refusesBadVlan = false;
+        harmed.stopWatching();
     }
 
     /** Returns the targets that have read their profiles. A change of a profile waits for no others. */
@@ -120,6 +139,7 @@ final class AddressedDevices implements Driver<Message> {
 
     /** Notes a state that the served branch has had. */
     void noteAddresses(Values tree) {
+        served = tree;
         Set<String> seen = new HashSet<>();
         tree.devices().stream()
                 .map(path -> tree.get(path, "ip"))

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The commands of the admin, and the outages. None of them may change a value, except that a migration drops some, and a release sets one. */
@@ -221,11 +222,14 @@ final class AdminCommands {
 
     /** Switches waves on, or steers them. */
     void rollOut(Step step) {
+        devices.harmed.watchAfter(step);
         Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
         if (reconcilers.status(PUSH).rollouts() == null) {
-            log(step, "revtree reconcile push --waves 1,50% --soak 4s --wave-timeout 7s");
-            product.restartReconciler(
-                    push -> push.waves("1,50%").soak(Duration.ofSeconds(4)).waveTimeout(Duration.ofSeconds(7)));
+            log(step, "revtree reconcile push --waves 1,50% --soak 2s --wave-timeout 7s --check ./ok.sh");
+            product.restartReconciler(push -> push.waves("1,50%")
+                    .soak(Duration.ofSeconds(2))
+                    .check(devices::check)
+                    .waveTimeout(Duration.ofSeconds(7)));
         } else if (step.chance("now", 40)) {
             log(step, "revtree rollout push now " + step.team().site());
             reconcilers.free(PUSH, step.team().site());
@@ -234,16 +238,22 @@ final class AdminCommands {
             reconcilers.stopRollouts(PUSH, "admin");
         } else {
             log(step, "revtree rollout push next  # for each halt");
-            passHaltedWaves();
+            passHalts("");
         }
     }
 
-    void passHaltedWaves() {
+    /** Passes the halts whose reasons begin with a text. One request can end the halts of several roll-outs. */
+    void passHalts(String reason) {
         Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
-        Stream.ofNullable(reconcilers.status(PUSH).rollouts())
+        Supplier<Stream<Rollout>> halted = () -> Stream.ofNullable(
+                        reconcilers.status(PUSH).rollouts())
                 .flatMap(all -> all.open().stream())
-                .filter(rollout -> rollout.phase() == Rollout.Phase.HALTED)
-                .forEach(rollout -> reconcilers.passWave(PUSH, rollout.number(), rollout.wave()));
+                .filter(rollout -> rollout.reason() != null && rollout.reason().startsWith(reason));
+        for (long number : halted.get().map(Rollout::number).toList()) {
+            halted.get()
+                    .filter(rollout -> rollout.number() == number)
+                    .forEach(rollout -> reconcilers.passWave(PUSH, number, rollout.wave()));
+        }
     }
 
     /** Restores a backup that lacks the last edit, which the devices may have. */

@@ -62,6 +62,7 @@ final class Installation implements AutoCloseable {
     private RootService service;
     private Access access;
     private Reconciler reconciler;
+    private UnaryOperator<Reconciler.Builder<Message>> options = push -> push;
     private AgentService agents;
     private @Nullable Notifier notifier;
     private RecordingReceiver receiver = new RecordingReceiver();
@@ -98,7 +99,7 @@ final class Installation implements AutoCloseable {
         root = ConfigRoot.builder(store).clock(clock).keyring(keyring).load();
         service = new RootService(root, false);
         access = new Access(root, () -> User.POLICY, caller -> caller);
-        reconciler = push().start(driver);
+        reconciler = options.apply(push()).start(driver);
         agents = new AgentService(root, service.codec());
         if (notifier != null) {
             startNotifications();
@@ -141,6 +142,7 @@ final class Installation implements AutoCloseable {
     }
 
     void restartReconciler(UnaryOperator<Reconciler.Builder<Message>> options) {
+        this.options = options;
         reconciler.close();
         reconciler = options.apply(push()).start(driver);
     }

@@ -72,7 +72,7 @@ final class ProductRun {
         Instant start = Instant.parse("2030-01-01T00:00:00Z");
         product = new Installation(keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices);
         addDevicesAndBranches(product);
-        hosts = new PullingHosts(product, scheduler);
+        hosts = new PullingHosts(product, scheduler, devices::isReachable);
         history = new ServedHistory(product, devices);
         calls = new CheckedCalls(product, history, transcript);
         tree = new TreeCommands(product, history, calls);
@@ -127,6 +127,7 @@ final class ProductRun {
         hosts.work();
         restUntilNextStep();
         history.check();
+        devices.harmed.check();
         devices.checkSecrets();
         Values served = product.plain(MAIN);
         product.root().reconcilers().targets(PUSH, TargetQuery.ALL).stream()
@@ -224,7 +225,11 @@ final class ProductRun {
             case PAUSE -> admin.pause(step);
             case DISCONNECT -> admin.disconnect(step);
             case RESUME -> admin.resume(step);
-            case ROLL_OUT -> admin.rollOut(step);
+            case SET_ALL -> tree.setAll(step);
+            case ROLL_OUT -> {
+                hosts.stage(step);
+                admin.rollOut(step);
+            }
             case START_AGENTS -> {
                 calls.log(step, User.ADMIN, "revtree reconcile pull --read /profs --agents");
                 hosts.switchOn();
@@ -255,8 +260,11 @@ final class ProductRun {
         reconcilers.targets(PUSH, TargetQuery.PENDING).stream()
                 .filter(target -> target.state() == TargetStatus.State.FAILED)
                 .forEach(target -> reconcilers.retry(PUSH, target.path()));
-        for (int i = 0; i < 100 && reconcilers.status(PUSH).due() > 0; i++) {
-            admin.passHaltedWaves();
+        if (!reconcilers.halted().isEmpty()) {
+            reconcilers.retryAll(PUSH);
+        }
+        for (int i = 0; i < 100 && !reconcilers.status(PUSH).hasArrived(); i++) {
+            admin.passHalts("stopped");
             restUntilNextStep();
         }
         List<TargetStatus> pending = reconcilers.targets(PUSH, TargetQuery.PENDING);

@@ -59,7 +59,12 @@ final class ProductSimulation {
                 .map(step -> seed % 4 == 0 && step.number() % 8 == 2
                         ? new Step(step.number(), Action.ROLL_OUT, step.seed())
                         : step)
-                .map(step -> seed % 8 == 3 && step.number() == 1 ? new Step(1, Action.START_AGENTS, 0) : step)
+                .map(step -> seed % 4 == 0 && step.number() % 8 == 4
+                        ? new Step(step.number(), Action.SET_ALL, step.seed())
+                        : step)
+                .map(step -> (seed % 8 == 3 || seed % 8 == 4) && step.number() == 1
+                        ? new Step(1, Action.START_AGENTS, 0)
+                        : step)
                 .map(step -> seed % 5 == 0 && step.number() == 3 ? new Step(3, Action.START_NOTIFICATIONS, 0) : step)
                 .toList();
     }

@@ -21,6 +21,9 @@ enum Promise {
     APPLIED_IS_TRUE,
     /** The devices have received the values of a commit that is reported to have arrived. */
     CONFIRMED_IS_TRUE,
+    /** With waves, a harmful value is on one device at a time, unless an admin passes a wave. */
+    CANARY_COMES_FIRST,
+
     /** A receiver hears once of each commit, proposal and rollback that the store still has. */
     EVENTS_ARRIVE,
     /** A named migration never runs again on its branch. */

@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The agents of a second reconciler, for the devices of team A. Each call stays open during the next step, whatever that does to the tree. */
 final class PullingHosts {
@@ -34,15 +35,30 @@ final class PullingHosts {
     private final Scheduler scheduler;
     private final Map<String, Values> hosts = new TreeMap<>();
     private final List<CallReport> unreported = new ArrayList<>();
+    private final HarmedDevices harmed = new HarmedDevices();
+    private final Predicate<String> isReachable;
     private boolean isOn;
 
-    PullingHosts(Installation product, Scheduler scheduler) {
+    PullingHosts(Installation product, Scheduler scheduler, Predicate<String> isReachable) {
+        this.isReachable = isReachable;
         this.product = product;
         this.scheduler = scheduler;
     }
 
     void switchOn() {
-        Reconciler.builder(product.root(), PULL, TARGETS, Message.class)
+        register(pull -> pull);
+    }
+
+    /** Gives the agents waves. They refuse a harmful VLAN from then on. */
+    void stage(Step step) {
+        if (isOn && product.root().reconcilers().status(PULL).rollouts() == null) {
+            register(pull -> pull.waves("1").soak(Duration.ofSeconds(1)).waveTimeout(Duration.ofSeconds(7)));
+            harmed.watchAfter(step);
+        }
+    }
+
+    private void register(UnaryOperator<Reconciler.Builder<Message>> options) {
+        options.apply(Reconciler.builder(product.root(), PULL, TARGETS, Message.class))
                 .backoff(Duration.ofSeconds(1), Duration.ofSeconds(1))
                 .collectGarbage(false)
                 .registerForAgents(List.of("/profs"), false);
@@ -71,15 +87,23 @@ final class PullingHosts {
                     "instead of",
                     wanted);
         }
-        Stream.generate(this::fetch).takeWhile(Optional::isPresent).forEach(call -> apply(call.orElseThrow()));
+        List<String> off = tree.devices().stream()
+                .filter(path -> !isReachable.test(tree.get(path, "ip")))
+                .toList();
+        for (TargetStatus target : product.root().reconcilers().targets(PULL, TargetQuery.ALL)) {
+            if (!off.contains(target.path())) {
+                fetch(off.isEmpty() ? TARGETS : target.path()).ifPresent(this::apply);
+            }
+        }
+        harmed.check();
     }
 
-    private Optional<AgentService.Delivery> fetch() {
+    private Optional<AgentService.Delivery> fetch(String targets) {
         CompletableFuture<Optional<AgentService.Delivery>> answer = new CompletableFuture<>();
         Runnable leave = product.agents()
                 .await(
                         product.permit(User.ADMIN),
-                        new CallRequest(PULL, TARGETS, Duration.ZERO, false, false),
+                        new CallRequest(PULL, targets, Duration.ZERO, false, false),
                         () -> true,
                         call -> answer.complete(Optional.ofNullable(call)));
         scheduler.rest(TimeUnit.MILLISECONDS.toNanos(20));
@@ -97,7 +121,16 @@ final class PullingHosts {
             return;
         }
         String path = input.get("path").getAsString();
-        unreported.add(new CallReport(PULL, path, input.get("number").getAsLong(), 0, ""));
+        JsonObject wanted = input.get("removed").getAsBoolean() ? null : input.getAsJsonObject("wanted");
+        String address = wanted == null
+                ? hosts.getOrDefault(path, Values.NONE).get(path, "ip")
+                : wanted.get("ip").getAsString();
+        harmed.receives(
+                address,
+                wanted == null || !wanted.has("vlan") ? "" : wanted.get("vlan").getAsString(),
+                () -> product.plain(MAIN));
+        unreported.add(
+                new CallReport(PULL, path, input.get("number").getAsLong(), harmed.isHarmed(address) ? 65 : 0, ""));
         if (input.get("removed").getAsBoolean()) {
             hosts.remove(path);
             return;
@@ -122,9 +155,14 @@ final class PullingHosts {
 
     /** Lets the agents catch up, and checks that each device has one. */
     void finish() {
+        harmed.stopWatching();
+        work();
+        if (product.root().reconcilers().halted().contains(PULL)) {
+            product.root().reconcilers().retryAll(PULL);
+        }
         for (int i = 0; isOn && !product.root().reconcilers().status(PULL).hasArrived(); i++) {
             Promise.APPLIED_IS_TRUE.check(
-                    i < 10, "agents never apply", product.root().reconcilers().targets(PULL, TargetQuery.PENDING));
+                    i < 40, "agents never apply", product.root().reconcilers().targets(PULL, TargetQuery.PENDING));
             scheduler.rest(ProductRun.STEP_TIME.toNanos());
             work();
         }

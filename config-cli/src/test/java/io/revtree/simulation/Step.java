@@ -46,7 +46,9 @@ record Step(int number, Action action, long seed) {
 
     /** Returns the caller: usually the team, and rarely a stranger. */
     User user() {
-        return chance("admin", 25) ? User.ADMIN : chance("stranger", 5) ? team().otherTeam() : team();
+        return action == Action.SET_ALL || chance("admin", 25)
+                ? User.ADMIN
+                : chance("stranger", 5) ? team().otherTeam() : team();
     }
 
     String branch() {

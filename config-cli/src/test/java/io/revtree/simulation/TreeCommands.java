@@ -91,6 +91,19 @@ final class TreeCommands {
                         .selecting(List.of("name>=" + first)));
     }
 
+    void setAll(Step step) {
+        String value = String.valueOf(step.number() + (step.number() % 16 == 4 ? HarmedDevices.FIRST_VLAN : 100));
+        Map<Cell, String> cells = product.plain(Installation.MAIN).devices().stream()
+                .collect(Collectors.toMap(path -> new Cell(path, "vlan"), path -> value));
+        calls.write(
+                step,
+                Installation.MAIN,
+                "set '/sites/*/devs/*' --all vlan=" + value,
+                Intent.exactly(cells),
+                Write.Edits.of(new Edit.Update("/sites/*/devs/*", new Patch.Assigned(List.of("vlan=" + value))))
+                        .selecting(List.of("name>=a")));
+    }
+
     void importTable(Step step) {
         Cell cell = step.cell(product.plain(step.branch()));
         String value = step.value(cell.field());

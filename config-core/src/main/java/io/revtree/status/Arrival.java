@@ -1,6 +1,7 @@
 package io.revtree.status;
 
 import io.revtree.CommitId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param commit the commit
  * @param isOnBranch whether the reconciler's branch contains the commit; if not, all numbers are 0
  * @param targets the number of all targets
- * @param waiting the number of targets that need a call for this commit or an earlier one
+ * @param waiting the number of targets that need a call for this commit or an earlier one, or are {@linkplain Rollouts#unproved unproved}
  * @param failing the number of waiting targets whose last call failed
  * @param takenBackBy the rollback commit of a commit with a {@link Deadline}; null if the newest 10,000 commits of the branch have none
+ * @param halted the number of its own targets that have caused a halt, or that one holds
+ * @param stragglers the first five of its own waiting targets that are absent or failing; none if several commits were asked for
+ * @param excused the first five absent targets that do not count as waiting; none if several commits were asked for
  */
 public record Arrival(
         CommitId commit,
@@ -20,7 +24,30 @@ public record Arrival(
         long targets,
         long waiting,
         long failing,
-        @Nullable CommitId takenBackBy) {
+        @Nullable CommitId takenBackBy,
+        long halted,
+        List<String> stragglers,
+        List<String> excused) {
+
+    /**
+     * Creates an arrival without halted and absent targets.
+     *
+     * @param commit see {@link #commit()}
+     * @param isOnBranch see {@link #isOnBranch()}
+     * @param targets see {@link #targets()}
+     * @param waiting see {@link #waiting()}
+     * @param failing see {@link #failing()}
+     * @param takenBackBy see {@link #takenBackBy()}
+     */
+    public Arrival(
+            CommitId commit,
+            boolean isOnBranch,
+            long targets,
+            long waiting,
+            long failing,
+            @Nullable CommitId takenBackBy) {
+        this(commit, isOnBranch, targets, waiting, failing, takenBackBy, 0, List.of(), List.of());
+    }
 
     /**
      * Returns whether every target has been applied from this commit or a later one, or needs no call for it. The arrival of a

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the targets cannot be compared, such as a deleted branch; the numbers are then the recorded ones. Null for none
  * @param rollouts its roll-outs; null for a reconciler without waves
  * @param notFetched the number of due targets that wait only for their agents, or for a free slot; null for a reconciler without agents
+ * @param absent the number of {@linkplain TargetStatus#isAbsent absent} targets, which may be due or applied
  */
 public record ReconcilerStatus(
         String name,
@@ -39,7 +40,62 @@ public record ReconcilerStatus(
         @Nullable Instant lastSeen,
         @Nullable String problem,
         @Nullable Rollouts rollouts,
-        @Nullable Long notFetched) {
+        @Nullable Long notFetched,
+        long absent) {
+
+    /**
+     * Creates a status without absent targets.
+     *
+     * @param name see {@link #name()}
+     * @param pattern see {@link #pattern()}
+     * @param branch see {@link #branch()}
+     * @param commit see {@link #commit()}
+     * @param targets see {@link #targets()}
+     * @param due see {@link #due()}
+     * @param failing see {@link #failing()}
+     * @param drifted see {@link #drifted()}
+     * @param oldestDue see {@link #oldestDue()}
+     * @param paused see {@link #paused()}
+     * @param instance see {@link #instance()}
+     * @param lastSeen see {@link #lastSeen()}
+     * @param problem see {@link #problem()}
+     * @param rollouts see {@link #rollouts()}
+     * @param notFetched see {@link #notFetched()}
+     */
+    public ReconcilerStatus(
+            String name,
+            String pattern,
+            String branch,
+            @Nullable CommitId commit,
+            long targets,
+            long due,
+            long failing,
+            long drifted,
+            @Nullable Instant oldestDue,
+            @Nullable String paused,
+            @Nullable String instance,
+            @Nullable Instant lastSeen,
+            @Nullable String problem,
+            @Nullable Rollouts rollouts,
+            @Nullable Long notFetched) {
+        this(
+                name,
+                pattern,
+                branch,
+                commit,
+                targets,
+                due,
+                failing,
+                drifted,
+                oldestDue,
+                paused,
+                instance,
+                lastSeen,
+                problem,
+                rollouts,
+                notFetched,
+                0);
+    }
 
     /**
      * Creates the status of a reconciler without waves and agents.
@@ -89,9 +145,9 @@ public record ReconcilerStatus(
     /**
      * Returns whether every target has the newest state.
      *
-     * @return false if a target is due or has drifted, or if there is a problem
+     * @return false if a target is due, has drifted or is {@linkplain Rollouts#unproved unproved}, or if there is a problem
      */
     public boolean hasArrived() {
-        return due == 0 && drifted == 0 && problem == null;
+        return due == 0 && drifted == 0 && problem == null && (rollouts == null || rollouts.unproved() == 0);
     }
 }

@@ -23,6 +23,18 @@ public interface Reconcilers {
     List<ReconcilerStatus> list();
 
     /**
+     * Returns the reconcilers that may have a halt. On a store, this reads no target, so a writer can afford it after each commit.
+     *
+     * @return their names, sorted; a halt that the newest commits end may still count
+     */
+    default List<String> halted() {
+        return list().stream()
+                .filter(status -> status.rollouts() != null && status.rollouts().halted() != null)
+                .map(ReconcilerStatus::name)
+                .toList();
+    }
+
+    /**
      * Returns the status of one reconciler. The cost follows the number of targets that are not applied.
      *
      * @param name the name of the reconciler
@@ -77,7 +89,7 @@ public interface Reconcilers {
      * @param revision a branch, a tag or the id of a commit; it is resolved once
      * @param timeout the longest wait
      * @return the last answer, which {@link Arrival#isComplete is complete} unless the time ran out, or the commit is not on the
-     *     branch or was taken back
+     *     branch, was taken back or is {@linkplain Arrival#halted halted}
      * @throws StoreUnavailableException if the store does not answer when the time runs out
      * @throws InterruptedException if the thread is interrupted
      */
@@ -88,7 +100,10 @@ public interface Reconcilers {
             long leftMillis = TimeUnit.MILLISECONDS.convert(timeout.minusNanos(System.nanoTime() - began));
             try {
                 Arrival arrival = arrivals(name, List.of(commit)).get(0);
-                if (arrival.waiting() == 0 || arrival.takenBackBy() != null || leftMillis <= 0) {
+                if (arrival.waiting() == 0
+                        || arrival.halted() > 0
+                        || arrival.takenBackBy() != null
+                        || leftMillis <= 0) {
                     return arrival;
                 }
                 commit = arrival.commit().toString();
@@ -103,6 +118,7 @@ public interface Reconcilers {
 
     /**
      * Makes the targets at or below a path due at once, also those that are applied or have failed permanently.
+     * The halts that they have caused end, and these targets are tried first.
      *
      * @param name the name of the reconciler
      * @param path the path of a target, or of a node or a container above targets
@@ -112,12 +128,24 @@ public interface Reconcilers {
     long retry(String name, String path);
 
     /**
-     * Makes all targets that have failed or drifted due at once.
+     * Does the same for all targets that have failed, also in a check, or have drifted or were not reached.
      *
      * @param name the name of the reconciler
      * @return the number of these targets
      */
     long retryAll(String name);
+
+    /**
+     * Drops the pending removals at or below a path, for devices that are gone. No call wipes them.
+     *
+     * @param name the name of the reconciler
+     * @param path the path of a removed target, or of a place above such targets
+     * @return the number of these targets
+     * @throws ReconcilerException if there is none
+     */
+    default long giveUp(String name, String path) {
+        throw withoutRollouts();
+    }
 
     /**
      * Stops new calls until {@link #resume}. Open calls go on.

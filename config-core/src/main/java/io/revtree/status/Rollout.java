@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of some due targets through their waves. Immutable.
+ * The way of the changes that began together through their waves. Immutable.
  *
  * @param number its number among the roll-outs of its reconciler
  * @param commit the head of the branch when it began, which may be pruned
@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it is halted; null if it is not
  * @param error the error of the check that has halted it; null for none
  * @param causes the paths of the first targets that have halted it
- * @param waves all its waves
- * @param last the number of targets that follow all waves, such as those that were failing before
+ * @param waves its waves so far, and the fewest that can follow
+ * @param last the number of targets for which no wave waits: absent ones, and those whose failures are tolerated
+ * @param carries the names of its changes, for people: fields, nodes that are read, or a word such as {@code (removal)}
+ * @param heldPlaces the fields and containers in which its halt holds all changes, for people
+ * @param held the number of sound targets that its halt holds, or of its own targets that another halt holds
  */
 public record Rollout(
         long number,
@@ -31,17 +34,50 @@ public record Rollout(
         @Nullable String error,
         List<String> causes,
         List<Wave> waves,
-        long last) {
+        long last,
+        List<String> carries,
+        List<String> heldPlaces,
+        long held) {
+
+    /**
+     * Creates a roll-out without the names of its changes.
+     *
+     * @param number see {@link #number()}
+     * @param commit see {@link #commit()}
+     * @param began see {@link #began()}
+     * @param wave see {@link #wave()}
+     * @param phase see {@link #phase()}
+     * @param until see {@link #until()}
+     * @param reason see {@link #reason()}
+     * @param error see {@link #error()}
+     * @param causes see {@link #causes()}
+     * @param waves see {@link #waves()}
+     * @param last see {@link #last()}
+     */
+    public Rollout(
+            long number,
+            CommitId commit,
+            Instant began,
+            int wave,
+            Phase phase,
+            @Nullable Instant until,
+            @Nullable String reason,
+            @Nullable String error,
+            List<String> causes,
+            List<Wave> waves,
+            long last) {
+        this(number, commit, began, wave, phase, until, reason, error, causes, waves, last, List.of(), List.of(), 0);
+    }
 
     /** The state of the present wave of a roll-out. */
     public enum Phase {
-        /** The wave waits until its targets are applied. */
+        /** The wave waits until its targets are applied, or has yet to open. */
         CALLING,
         /** The wave waits for the window. */
         CLOSED,
         /** The wave waits for the end of its soak. */
         SOAKING,
-        /** The wave waits for the verdict of the check. */
+        /** The wave waits for the verdict of the check, or for a sign of life from its agents. */
         CHECKING,
         /** The wave waits for a correction, a rollback or an admin. */
         HALTED

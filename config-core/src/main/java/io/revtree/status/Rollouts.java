@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The roll-outs of a reconciler with waves. Immutable.
  *
  * @param policy the stored policy, as the options of {@code revtree reconcile}
- * @param held the number of due targets that wait for a roll-out, a wave, the end of a halt or the window
- * @param queued the number of held targets that no roll-out has taken yet
+ * @param held the number of due targets that are not absent, and wait for a wave, the end of a halt or the window
+ * @param queued the number of held targets whose changes are in no roll-out yet
  * @param oldestHeld the time since which the oldest held target has been due; null if none is held
- * @param halted why an operator is needed, as a sentence with the remedy: a roll-out is halted, or a rollback is held. Null otherwise
+ * @param halted why a roll-out is halted, as a sentence with the remedy; null if none is
  * @param windowOpens when the window opens; null while it is open, and without a window
  * @param open the roll-outs that have not ended, the oldest first; none for a caller who reads only a part of the tree
+ * @param unproved the number of applied targets that wait for the check, or have failed after their calls
+ * @param soakSeconds the soak of the policy
  */
 public record Rollouts(
         String policy,
@@ -22,4 +24,29 @@ public record Rollouts(
         @Nullable Instant oldestHeld,
         @Nullable String halted,
         @Nullable Instant windowOpens,
-        List<Rollout> open) {}
+        List<Rollout> open,
+        long unproved,
+        long soakSeconds) {
+
+    /**
+     * Creates roll-outs without a soak and without unproved targets.
+     *
+     * @param policy see {@link #policy()}
+     * @param held see {@link #held()}
+     * @param queued see {@link #queued()}
+     * @param oldestHeld see {@link #oldestHeld()}
+     * @param halted see {@link #halted()}
+     * @param windowOpens see {@link #windowOpens()}
+     * @param open see {@link #open()}
+     */
+    public Rollouts(
+            String policy,
+            long held,
+            long queued,
+            @Nullable Instant oldestHeld,
+            @Nullable String halted,
+            @Nullable Instant windowOpens,
+            List<Rollout> open) {
+        this(policy, held, queued, oldestHeld, halted, windowOpens, open, 0, 0);
+    }
+}

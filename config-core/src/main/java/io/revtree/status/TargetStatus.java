@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastAttempt the time at which the last call failed; null if no call has failed since the last success
  * @param held why a due target gets no call, such as {@code waits for the window}; null if no roll-out or window holds it
  * @param notFetched whether only its agent, or a free slot, is missing for a call; null for a reconciler without agents
+ * @param isAbsent whether its agent has not asked for 90 seconds, or its driver has not reached the device
+ * @param lastSeen when its agent last asked, up to a minute behind; null for never, and without agents
  */
 public record TargetStatus(
         String path,
@@ -32,7 +34,55 @@ public record TargetStatus(
         @Nullable Instant nextTry,
         @Nullable Instant lastAttempt,
         @Nullable String held,
-        @Nullable Boolean notFetched) {
+        @Nullable Boolean notFetched,
+        boolean isAbsent,
+        @Nullable Instant lastSeen) {
+
+    /**
+     * Creates the status of a target that is not absent.
+     *
+     * @param path see {@link #path()}
+     * @param state see {@link #state()}
+     * @param isRemoved see {@link #isRemoved()}
+     * @param appliedCommit see {@link #appliedCommit()}
+     * @param appliedAt see {@link #appliedAt()}
+     * @param dueSince see {@link #dueSince()}
+     * @param attempts see {@link #attempts()}
+     * @param error see {@link #error()}
+     * @param nextTry see {@link #nextTry()}
+     * @param lastAttempt see {@link #lastAttempt()}
+     * @param held see {@link #held()}
+     * @param notFetched see {@link #notFetched()}
+     */
+    public TargetStatus(
+            String path,
+            State state,
+            boolean isRemoved,
+            @Nullable CommitId appliedCommit,
+            @Nullable Instant appliedAt,
+            @Nullable Instant dueSince,
+            int attempts,
+            @Nullable String error,
+            @Nullable Instant nextTry,
+            @Nullable Instant lastAttempt,
+            @Nullable String held,
+            @Nullable Boolean notFetched) {
+        this(
+                path,
+                state,
+                isRemoved,
+                appliedCommit,
+                appliedAt,
+                dueSince,
+                attempts,
+                error,
+                nextTry,
+                lastAttempt,
+                held,
+                notFetched,
+                false,
+                null);
+    }
 
     /**
      * Creates a status without the time of a last attempt, for a target that is not held.

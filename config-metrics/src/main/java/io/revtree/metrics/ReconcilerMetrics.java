@@ -100,6 +100,12 @@ public final class ReconcilerMetrics implements AutoCloseable {
                 gauge(name, "drifted", null, "Targets with reported drift", ReconcilerStatus::drifted),
                 gauge(
                         name,
+                        "absent",
+                        null,
+                        "Targets whose agents are silent, or whose devices were not reached",
+                        ReconcilerStatus::absent),
+                gauge(
+                        name,
                         "oldest.due",
                         "seconds",
                         "How long the oldest due target has waited, or 0",
@@ -110,12 +116,7 @@ public final class ReconcilerMetrics implements AutoCloseable {
                         null,
                         "Open roll-outs",
                         ofRollouts(all -> all.open().size())),
-                gauge(
-                        name,
-                        "halted",
-                        null,
-                        "1 if a roll-out is halted, or a rollback is held",
-                        ofRollouts(all -> isSet(all.halted()))),
+                gauge(name, "halted", null, "1 if a roll-out is halted", ofRollouts(all -> isSet(all.halted()))),
                 gauge(
                         name,
                         "held",

@@ -209,6 +209,13 @@ final class Call {
             return edit -> {};
         }
         int attempt = assignment.attempt().count();
+        if (fault instanceof TargetAbsent && assignment.mayBeAbsent()) {
+            if (attempt == 1) {
+                LOG.info("Reconciler {}: {} is absent: {}", reconciler, path(), oneLine(error));
+            }
+            Duration pause = settings.limits().backoffAfter(attempt);
+            return edit -> edit.unreached(assignment, error, pause);
+        }
         LOG.warn("Reconciler {}: attempt {} for {} failed: {}", reconciler, attempt, path(), oneLine(error));
         if (fault != null && LOG.isDebugEnabled()) {
             // The exception itself may quote a secret.

@@ -83,11 +83,11 @@ final class DueQueue {
         /** The fresh targets that go first, because the first call of their move may have wiped their devices. */
         private final Set<String> arrivals = new LinkedHashSet<>();
 
-        /** The fresh targets that go next, so that a small edit does not wait for a large wave. They are in {@link #fresh} too. */
-        private final Set<String> canaries = new LinkedHashSet<>();
+        /** The fresh targets that go next, so that the way back does not wait for a large wave. They are in {@link #fresh} too. */
+        private final Set<String> freed = new LinkedHashSet<>();
 
-        /** Those of the {@link #additions} that become canaries. */
-        private final Set<String> addedCanaries = new HashSet<>();
+        /** Those of the {@link #additions} that join them. */
+        private final Set<String> addedFreed = new HashSet<>();
 
         /** The targets that have failed, or that a former holder may still be calling, by the time of the tenure when they are ready. */
         private final Ranking delayed = new Ranking();
@@ -103,8 +103,8 @@ final class DueQueue {
                 fresh.remove(path); // its node is back, and waits like any other
             }
             arrivals.remove(path);
-            canaries.remove(path);
-            addedCanaries.remove(path);
+            freed.remove(path);
+            addedFreed.remove(path);
             delayed.remove(path);
             removals.remove(path);
             additions.remove(path);
@@ -136,8 +136,8 @@ final class DueQueue {
         }
 
         private void addFresh(String path, Agenda.Entry entry) {
-            if (entry.isCanary() && entry.kind() != Kind.ARRIVAL) {
-                (entry.kind() == Kind.ADDITION ? addedCanaries : canaries).add(path);
+            if (entry.isFree() && entry.kind() != Kind.ARRIVAL) {
+                (entry.kind() == Kind.ADDITION ? addedFreed : freed).add(path);
             }
             switch (entry.kind()) {
                 case ARRIVAL -> arrivals.add(path);
@@ -150,8 +150,8 @@ final class DueQueue {
             while (additions.lowest() < removals.lowest()) {
                 String path = additions.removeLowest();
                 fresh.add(path);
-                if (addedCanaries.remove(path)) {
-                    canaries.add(path);
+                if (addedFreed.remove(path)) {
+                    freed.add(path);
                 }
             }
         }
@@ -166,7 +166,7 @@ final class DueQueue {
 
         /** Returns the first targets that have not failed. */
         List<String> fresh(int limit, Predicate<String> isBusy) {
-            return Stream.concat(arrivals.stream(), Stream.concat(canaries.stream(), fresh.stream()))
+            return Stream.concat(arrivals.stream(), Stream.concat(freed.stream(), fresh.stream()))
                     .distinct()
                     .filter(isBusy.negate())
                     .limit(limit)

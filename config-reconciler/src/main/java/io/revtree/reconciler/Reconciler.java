@@ -321,7 +321,7 @@ public final class Reconciler implements AutoCloseable {
         /**
          * Lets a wave pass only if a check succeeds after its soak.
          *
-         * @param check examines the targets that the roll-out has applied
+         * @param check examines the wave's members, and the targets that have passed with their changes
          * @return this builder
          */
         public Builder<M> check(WaveCheck check) {
@@ -331,7 +331,7 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
-         * Sets how many targets of a roll-out, in all its waves together, may fail without halting it.
+         * Sets how many carriers of a change, in all its waves together, may fail without halting it.
          *
          * @param targets 0 by default
          * @return this builder
@@ -342,7 +342,8 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
-         * Sets the running time after which the unapplied targets of a wave have failed. The check gets the same time.
+         * Sets the running time after which the called targets of a wave have failed, unless they are applied.
+         * The check gets the same time.
          *
          * @param limit ten minutes by default
          * @return this builder
@@ -353,13 +354,25 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
-         * Lets calls begin only in some hours, except those of rollbacks.
+         * Lets calls begin only in some hours, except those on the way back.
          *
          * @param hours the days, the hours and a time zone, such as {@code Sat 02:00-04:00 Europe/Lisbon}; without days, every day
          * @return this builder
          */
         public Builder<M> window(String hours) {
             policy = policy.withWindow(hours);
+            return this;
+        }
+
+        /**
+         * Sets whether confirmations, waits and the order of {@link #waveBy} leave {@linkplain TargetAbsent absent} targets out. At least one
+         * target must still pass. It is stored with the policy, but needs no waves.
+         *
+         * @param excuse false by default
+         * @return this builder
+         */
+        public Builder<M> excuseAbsent(boolean excuse) {
+            policy = policy.excusingAbsent(excuse);
             return this;
         }
 

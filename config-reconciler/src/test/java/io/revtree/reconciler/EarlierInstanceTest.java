@@ -7,16 +7,23 @@ import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
+import io.revtree.Retention;
+import io.revtree.Rounds;
 import io.revtree.campus.Switch;
 import io.revtree.status.Deadline;
+import io.revtree.status.Rollout;
 import java.lang.reflect.Proxy;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A reconciler of release 0.3 meets waves and agents, and one of 0.4 the record of unseen fields. */
+/** The reconcilers of releases 0.3 and 0.4 meet the records of this one. */
 @Tag("ci")
 class EarlierInstanceTest extends Campuses {
 
@@ -91,13 +98,88 @@ class EarlierInstanceTest extends Campuses {
         assertThat(root.verify().faults()).isEmpty();
     }
 
+    @Test
+    void withoutWavesItMakesTheSameCallsOnTheSameSeeds() throws Exception {
+        URL[] tests = {
+            LedgerScript.class.getProtectionDomain().getCodeSource().getLocation(),
+            Switch.class.getProtectionDomain().getCodeSource().getLocation()
+        };
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        Object script = closing(new URLClassLoader(tests, earlier))
+                .loadClass(LedgerScript.class.getName())
+                .getConstructor()
+                .newInstance();
+        long first = Long.getLong("revtree.seed", 1);
+        for (long seed = first; seed < first + Integer.getInteger("revtree.ledger.seeds", Rounds.of(200)); seed++) {
+            List<String> lines = new LedgerScript().apply(seed);
+            assertThat(lines)
+                    .as("seed %d", seed)
+                    .anyMatch(line -> line.startsWith("call "))
+                    .isEqualTo(earlier.call(script, "apply", seed));
+        }
+    }
+
+    @Test
+    void itKeepsItsWavesBesideAStandbyAndStopsAfterTheTakeover() throws Exception {
+        ConfigRoot root = create(3);
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+        AtomicInteger oldCalls = new AtomicInteger();
+        Object instance = start(
+                earlier,
+                old,
+                oldCalls,
+                builder -> earlier.call(earlier.call(builder, "waves", "1"), "soak", Duration.ofHours(1)));
+        await(() -> status(root).applied() == 1);
+
+        start(root);
+        root.reconcilers().pause("push", "anna");
+        root.reconcilers().resume("push");
+        root.prune(Retention.lastCommits(5));
+        assertThatThrownBy(() -> root.reconcilers().retryAll("push")).hasMessageContaining("release 0.4 still runs");
+        Object standby = start(earlier, old, oldCalls);
+        earlier.call(standby, "close");
+        earlier.call(instance, "close");
+        await(() ->
+                Objects.requireNonNull(status(root).rollouts()).open().get(0).phase() == Rollout.Phase.SOAKING);
+
+        assertThatThrownBy(() -> start(earlier, old, oldCalls)).hasMessageContaining("requires waves");
+        assertThat(oldCalls).hasValue(1);
+        assertThat(status(root).applied()).isOne();
+        earlier.pruneAndCollect(old, Duration.ZERO);
+        root.reconcilers().passWave("push", 1, 1);
+        assertThat(arrived(root)).containsExactlyInAnyOrder("s1", "s2");
+        assertThat(root.verify().faults()).isEmpty();
+    }
+
+    @Test
+    void itEditsTheRecordsOfAgentsWithoutWavesAndKeepsTheirSightings() throws Exception {
+        ConfigRoot root = create(2);
+        push(root).registerForAgents(List.of(), false);
+        root.reconcilers().retry("push", path("s0"));
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+
+        assertThat(earlier.call(earlier.call(old, "reconcilers"), "retry", "push", "/"))
+                .isEqualTo(2L);
+        earlier.pruneAndCollect(old, Duration.ZERO);
+
+        assertThat(status(root).absent()).isEqualTo(2);
+        assertThat(root.verify().faults()).isEmpty();
+    }
+
     private Object start(EarlierLibrary earlier, Object root, AtomicInteger calls) throws ClassNotFoundException {
+        return start(earlier, root, calls, builder -> builder);
+    }
+
+    private Object start(EarlierLibrary earlier, Object root, AtomicInteger calls, UnaryOperator<Object> options)
+            throws ClassNotFoundException {
         Object builder = earlier.callStatic(
                 "reconciler.Reconciler", "builder", root, "push", SWITCHES, earlier.loadClass(Message.class.getName()));
         Object driver = Proxy.newProxyInstance(
                 earlier,
                 new Class<?>[] {earlier.loadClass(Driver.class.getName())},
                 (proxy, method, arguments) -> calls.incrementAndGet());
-        return closing((AutoCloseable) earlier.call(builder, "start", driver));
+        return closing((AutoCloseable) earlier.call(options.apply(builder), "start", driver));
     }
 }

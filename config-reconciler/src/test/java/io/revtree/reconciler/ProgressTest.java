@@ -229,7 +229,8 @@ class ProgressTest extends Campuses {
     }
 
     private Progress progress(CommitObject commit) {
-        return ledgers.progress("push", commit);
+        Progress named = ledgers.progress("push", commit);
+        return new Progress(named.madeAnyDue(), named.isApplied(), named.failedTarget(), named.error());
     }
 
     private CommitObject vlan(String name, int vlan) {

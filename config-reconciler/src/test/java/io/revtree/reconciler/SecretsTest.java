@@ -323,6 +323,8 @@ class SecretsTest extends Campuses {
 
         assertThat(stored(root) + rollouts(root)).doesNotContain("hunter2");
         root.reconcilers().passWave("push", 1, 1);
-        assertThat(status(root, "s1").held()).isNull();
+        assertThat(rollouts(root).halted()).contains("--wave-by cannot order");
+        start(push(root).waves("1"), target -> {});
+        awaitState(root, "s1", State.APPLIED);
     }
 }

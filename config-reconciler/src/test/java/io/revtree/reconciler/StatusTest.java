@@ -143,7 +143,8 @@ class StatusTest extends Campuses {
         assertThat(root.reconcilers().await("push", "main~1", HANG).isComplete())
                 .isTrue();
         assertThat(root.reconcilers().await("push", "main", Duration.ofMillis(20)))
-                .isEqualTo(new Arrival(root.head().commit().id(), true, 2, 1, 1, null));
+                .isEqualTo(
+                        new Arrival(root.head().commit().id(), true, 2, 1, 1, null, 0, List.of(path("s1")), List.of()));
     }
 
     @Test

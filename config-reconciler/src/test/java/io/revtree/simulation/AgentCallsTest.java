@@ -16,6 +16,7 @@ import io.revtree.campus.Profile;
 import io.revtree.simulation.ServedFleet.FetchedCall;
 import io.revtree.status.TargetStatus.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -134,14 +135,17 @@ class AgentCallsTest {
     }
 
     @Test
-    void waitingAndRestartsWriteNoRecordAndCauseNoCall() throws InterruptedException {
+    void waitingAndRestartsCauseNoCallAndWriteOnlyOnceAMinute() throws InterruptedException {
         fleet.run(1, push -> push, () -> {
             fleet.rest(12);
             byte[] records = tree.state.ref(Instance.RECORDS);
             fleet.restart(1);
             assertThat(fleet.await(1, "s0", 30, 0, false)).isNull();
-            assertThat(fleet.await(0, "unknown", 30, 0, true)).isNull();
+            assertThat(fleet.await(0, "unknown", 10, 0, true)).isNull();
             assertThat(tree.state.ref(Instance.RECORDS)).isNotNull().isEqualTo(records);
+            Instant seen = tree.status("s0").lastSeen();
+            fleet.rest(25);
+            assertThat(tree.status("s0").lastSeen()).isAfter(seen);
         });
     }
 

@@ -4,11 +4,14 @@ import static io.revtree.simulation.StagedFleet.OFFICE;
 import static io.revtree.simulation.StagedFleet.PUSH;
 import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.campus.Switch;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.simulation.ServedFleet.FetchedCall;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,7 +57,7 @@ class AgentWavesTest {
             tree.setMtu(1600);
             fleet.report(1, fleet.apply(0, "s0"), null);
             assertThat(fleet.poll(0, "s1")).isNull();
-            assertThat(tree.rollouts().halted()).contains("has fallen back");
+            assertThat(tree.rollouts().halted()).contains("(/profiles/office)", "revtree retry push --all");
 
             tree.setMtu(1700);
             fleet.apply(0, "s0");
@@ -63,29 +66,101 @@ class AgentWavesTest {
     }
 
     @Test
-    void anAbsentCanaryHaltsUntilItReturns() throws InterruptedException {
+    void aCanaryThatNeverFetchesIsAbsentAndHaltsNothing() throws InterruptedException {
         fleet.run(2, AgentWavesTest::inWaves, () -> {
             tree.setMtu(1600);
             fleet.rest(22);
-            assertThat(tree.rollouts().halted()).contains("1 target failed");
-            assertThat(tree.status("s0").error()).contains("no agent has fetched");
-            assertThat(fleet.poll(1, "s1")).isNull();
+
+            assertThat(tree.rollouts().halted()).isNull();
+            assertThat(tree.status("s0").isAbsent()).isTrue();
+            assertThat(tree.status("s0").error()).isNull();
+            fleet.apply(1, "s1");
             fleet.apply(1, "s0");
-            assertThat(fleet.poll(1, "s1")).isNotNull();
+            assertThat(tree.status("s0").isAbsent()).isFalse();
         });
     }
 
     @Test
-    void anAbsentCanaryGoesLastWithTheNextChange() throws InterruptedException {
-        fleet.run(3, AgentWavesTest::inWaves, () -> {
-            tree.setMtu(1600);
-            fleet.rest(22);
-            tree.setMtu(1700);
-            assertThat(fleet.poll(1, "s2")).isNull();
+    void aHostWithoutAnAgentHoldsNoOtherChange() throws InterruptedException {
+        fleet.run(2, AgentWavesTest::inWaves, () -> {
+            tree.root().put(path("new"), StagedFleet.node("new", 2));
+            fleet.rest(1);
+            tree.setVlan("s1", 2);
+
             fleet.apply(1, "s1");
-            fleet.apply(1, "s2");
             fleet.rest(1);
             assertThat(tree.rollouts().open()).isEmpty();
+            assertThat(tree.reconcilers().status(PUSH).absent()).isOne();
+            fleet.apply(0, "new");
+        });
+    }
+
+    @Test
+    void anAgentIsAbsentAfterNinetySecondsUnlessItWaitsAtAnyServer() throws InterruptedException {
+        fleet.run(2, push -> push, () -> {
+            assertThat(fleet.await(1, "s1", 80, 0, false)).isNull();
+            assertThat(tree.reconcilers().status(PUSH).absent()).isZero();
+            assertThat(fleet.await(1, "s1", 200, 0, false)).isNull();
+
+            assertThat(tree.status("s0").isAbsent()).isTrue();
+            assertThat(tree.status("s1").isAbsent()).isFalse();
+            assertThat(tree.reconcilers().status(PUSH).hasArrived()).isTrue();
+            assertThat(fleet.poll(1, "*")).isNull();
+            assertThat(tree.reconcilers().status(PUSH).absent()).isZero();
+        });
+    }
+
+    @Test
+    void aCanaryThatFallsSilentDoesNotPassUntilItReturns() throws InterruptedException {
+        fleet.run(2, push -> inWaves(push).soak(Duration.ofSeconds(10)), () -> {
+            tree.setMtu(1600);
+            fleet.apply(1, "s0");
+            assertThat(fleet.await(1, "s0", 60, 0, false))
+                    .as("a connection that the dead host has left open")
+                    .isNull();
+            assertThat(fleet.await(1, "s1", 100, 0, false)).isNull();
+            assertThat(tree.rollouts().halted()).contains("1 target failed");
+
+            assertThat(fleet.await(1, "s0", 60, 0, false)).isNull();
+            assertThat(tree.rollouts().halted()).isNull();
+            assertThat(fleet.poll(0, "s1")).isNull();
+            assertThat(fleet.poll(1, "s0")).isNull();
+            fleet.apply(0, "s1");
+        });
+    }
+
+    @Test
+    void agentsThatAskEveryFewMinutesAreServedInWaves() throws InterruptedException {
+        fleet.run(4, push -> push.waves("1").soak(Duration.ofSeconds(10)), () -> {
+            fleet.rest(100);
+            tree.setMtu(1600);
+            List<Integer> served = new ArrayList<>();
+            for (int minute = 0; minute < 12; minute++) {
+                FetchedCall call = fleet.poll(minute % 2, "s" + minute % 4);
+                if (call != null) {
+                    served.add(minute);
+                    fleet.report(0, call, 0);
+                }
+                fleet.rest(58);
+            }
+
+            assertThat(served).hasSize(4).startsWith(0, 5);
+            assertThat(tree.rollouts().halted()).isNull();
+        });
+    }
+
+    @Test
+    void anAdminGivesUpTheRemovalOfAHostThatIsGone() throws InterruptedException {
+        fleet.run(2, AgentWavesTest::inWaves, () -> {
+            assertThatThrownBy(() -> tree.reconcilers().giveUp(PUSH, path("s0")))
+                    .hasMessageContaining("remove the node first");
+            tree.root().remove(path("s0"));
+            fleet.rest(1);
+
+            assertThat(tree.reconcilers().giveUp(PUSH, "/")).isOne();
+            assertThat(tree.reconcilers().status(PUSH).hasArrived()).isTrue();
+            assertThat(tree.rollouts().open()).isEmpty();
+            assertThat(fleet.poll(0, "s0")).isNull();
         });
     }
 
@@ -93,7 +168,7 @@ class AgentWavesTest {
     void aFreedCanaryIsReplacedByAnother() throws InterruptedException {
         fleet.run(3, AgentWavesTest::inWaves, () -> {
             tree.setMtu(1600);
-            fleet.rest(22);
+            fleet.rest(2);
             tree.reconcilers().free(PUSH, path("s0"));
             assertThat(fleet.poll(1, "s2")).isNull();
             assertThat(fleet.poll(1, "s1")).isNotNull();

@@ -34,9 +34,8 @@ class HaltsTest {
             assertThat(fleet.callsIn(30)).isEqualTo("s0");
             fleet.setMtu(2000);
             assertThat(fleet.callsIn(9)).isEqualTo("s0");
-            assertThat(fleet.rollouts().halted()).isNotNull();
-            assertThat(fleet.callsIn(10)).isEqualTo("s1");
             assertThat(fleet.rollouts().halted()).isNull();
+            assertThat(fleet.callsIn(10)).isEqualTo("s1 s2 s3");
             fleet.callsIn(30);
             assertThat(fleet.reached(2000)).hasSize(11);
         });
@@ -72,9 +71,9 @@ class HaltsTest {
             fleet.setMtu(2000);
             fleet.callsIn(55);
             assertThat(fleet.rollouts().halted()).isNull();
-            assertThat(fleet.checks).last().isEqualTo(List.of("s0", "s2"));
-            fleet.callsIn(10);
-            assertThat(fleet.rollouts().halted()).contains("wave 3: 2 targets failed or took more than 20s");
+            assertThat(fleet.checks).last().isEqualTo(List.of("s0", "s2", "s3"));
+            fleet.callsIn(20);
+            assertThat(fleet.rollouts().halted()).contains("wave 4: 2 targets failed or took more than 20s");
         });
     }
 
@@ -108,7 +107,8 @@ class HaltsTest {
             fleet.callsIn(25);
             fleet.next();
             fleet.setMtu(2000);
-            assertThat(fleet.callsIn(29)).isEqualTo("s1 s2 s3 s4 s5 s6 s7 s8 s9");
+            assertThat(fleet.callsIn(19)).isEqualTo("s1 s2 s3");
+            assertThat(fleet.callsIn(10)).isEqualTo("s0 s4 s5 s6 s7 s8 s9");
             assertThat(fleet.rollouts().open().get(0).last()).isEqualTo(1);
             assertThat(fleet.callsIn(30)).isEqualTo("s0");
             assertThat(fleet.rollouts().open()).isEmpty();

@@ -146,6 +146,7 @@ final class ServedFleet {
             Runnable leave = reconciler.await(
                     new WaitingAgent(
                             reconciler.spelled(StagedFleet.path(name)),
+                            name,
                             target -> true,
                             Duration.ofSeconds(fallBackSeconds),
                             target -> true,

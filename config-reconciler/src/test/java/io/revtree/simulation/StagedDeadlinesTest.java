@@ -53,7 +53,7 @@ class StagedDeadlinesTest {
             assertThat(fleet.rollouts().open()).isEmpty();
             assertThat(state(commit)).isEqualTo(State.WAITING);
             fleet.dead.clear();
-            fleet.callsIn(6);
+            fleet.callsIn(16);
             assertThat(state(commit)).isEqualTo(State.CONFIRMED);
         });
     }
@@ -125,6 +125,8 @@ class StagedDeadlinesTest {
             fleet.setVlan("s0", bad);
             fleet.callsIn(20);
             assertThat(fleet.rollouts().halted()).isNotNull();
+            fleet.setVlan("s0", 1);
+            fleet.callsIn(12);
             assertThat(state(commit)).isEqualTo(State.CONFIRMED);
         });
     }
@@ -161,9 +163,9 @@ class StagedDeadlinesTest {
             fleet.callsIn(1);
             fleet.root().confirmations().rollback(commit);
             assertThat(fleet.callsIn(2)).isEmpty();
-            assertThat(fleet.rollouts().halted()).contains("holds a rollback at 1 target");
+            assertThat(fleet.status("s9").held()).isNotNull();
             fleet.setMtu(1500);
-            assertThat(fleet.callsIn(1)).isEqualTo("s9");
+            assertThat(fleet.callsIn(1)).isEqualTo("s0 s9");
             assertThat(fleet.rollouts().halted()).isNull();
         });
     }
@@ -197,12 +199,12 @@ class StagedDeadlinesTest {
         fleet.run(10, push -> push, () -> {
             fleet.setMtu(HARMFUL);
             fleet.callsIn(12);
-            String commit = tryMtu(2000);
+            String commit = fleet.commitWithin(600, null, edits -> edits.setField(OFFICE, "mtu", 2000));
             fleet.callsIn(35);
             assertThat(fleet.reached(2000)).hasSize(10);
             fleet.root().confirmations().rollback(commit);
             fleet.callsIn(30);
-            assertThat(fleet.reached(HARMFUL)).containsExactly("s0", "s1");
+            assertThat(fleet.reached(HARMFUL)).containsExactly("s0");
         });
     }
 
@@ -210,13 +212,14 @@ class StagedDeadlinesTest {
     void aRollbackDoesNotWaitForAnotherValueThatCameInTheSameCall() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
             fleet.reconcilers().pause(PUSH, "anna");
-            fleet.root().setField(OFFICE, "password", "new");
+            fleet.setVlans(0, 10, 2);
             String commit = tryMtu(2000);
             fleet.reconcilers().resume(PUSH);
             fleet.callsIn(22);
             fleet.root().confirmations().rollback(commit);
             fleet.callsIn(1);
-            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
+
+            assertThat(fleet.devices.values()).containsOnly(new StagedFleet.Config(2, 1500));
         });
     }
 

@@ -16,7 +16,9 @@ import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.Target;
+import io.revtree.reconciler.TargetAbsent;
 import io.revtree.simulation.Faults.CurrentRates;
+import io.revtree.status.Arrival;
 import io.revtree.status.Deadline;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.Rollout;
@@ -76,6 +78,9 @@ final class StagedFleet {
 
     final Map<String, Config> devices = new TreeMap<>();
     final Set<String> dead = new TreeSet<>();
+
+    /** The devices of which the driver says that it has not reached them. */
+    final Set<String> off = new TreeSet<>();
 
     /** The devices that have ever received a value, by that value. */
     final Map<Integer, Set<String>> reached = new HashMap<>();
@@ -191,6 +196,9 @@ final class StagedFleet {
 
     private void drive(Target<Switch> target) throws IOException {
         String name = name(target.path());
+        if (off.contains(name)) {
+            throw new TargetAbsent("no answer");
+        }
         calls.add((target.isRemoved() ? "-" : "") + name);
         duringCall.accept(target);
         if (dead.contains(name)) {
@@ -271,6 +279,15 @@ final class StagedFleet {
         return commit(root(), edits -> edits.setField(path(name), "vlan", vlan));
     }
 
+    String setVlans(int from, int to, int vlan) {
+        return commit(
+                root(), edits -> IntStream.range(from, to).forEach(i -> edits.setField(path("s" + i), "vlan", vlan)));
+    }
+
+    Arrival arrival(String commit) {
+        return reconcilers().arrivals(PUSH, List.of(commit)).get(0);
+    }
+
     /** Makes a commit with a deadline, which a reconciler may confirm. */
     String commitWithin(int seconds, @Nullable String reconciler, Consumer<ConfigTransaction> edits) {
         return commit(
@@ -294,7 +311,7 @@ final class StagedFleet {
         }
     }
 
-    private static String commit(ConfigBranch branch, Consumer<ConfigTransaction> edits) {
+    static String commit(ConfigBranch branch, Consumer<ConfigTransaction> edits) {
         branch.refresh();
         branch.transactVoid(edits);
         return branch.head().commit().id().toString();

@@ -30,7 +30,7 @@ class WavesTest {
             assertThat(fleet.callsIn(9)).isEqualTo("s0");
             assertThat(fleet.checks).isEmpty();
             assertThat(fleet.status("s9").state()).isEqualTo(TargetStatus.State.DUE);
-            assertThat(fleet.status("s9").held()).isEqualTo("waits for wave 3 of roll-out 1");
+            assertThat(fleet.status("s9").held()).isEqualTo("waits for its wave");
             assertThat(fleet.rollouts().held()).isEqualTo(9);
             assertThat(fleet.callsIn(10)).isEqualTo("s1 s2");
             assertThat(fleet.callsIn(10)).isEqualTo("s3 s4 s5 s6 s7 s8 s9");
@@ -60,7 +60,7 @@ class WavesTest {
     }
 
     @Test
-    void aSmallEditWaitsOnlyForTheFirstWaveOfAnotherRollout() throws InterruptedException {
+    void aSmallEditJoinsTheNextWave() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
             fleet.setMtu(2000);
             fleet.callsIn(1);
@@ -80,12 +80,12 @@ class WavesTest {
                     .transactVoid(edits ->
                             IntStream.range(1, 10).forEach(i -> edits.setField(path("s" + i), "vlan", HARMFUL)));
             fleet.reconcilers().resume(PUSH);
-            assertThat(fleet.callsIn(40)).isEqualTo("s1");
+            assertThat(fleet.callsIn(40)).isEqualTo("s0 s1");
         });
     }
 
     @Test
-    void aHeldTargetIsNotCalledForARetryAndJoinsTheNextRolloutAfterAnEdit() throws InterruptedException {
+    void aHeldTargetIsNotCalledForARetryAndItsEditMeetsACanary() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
             fleet.setMtu(2000);
             fleet.callsIn(1);
@@ -100,7 +100,7 @@ class WavesTest {
     }
 
     @Test
-    void theNextWaveRefillsAnEmptiedOneToItsSize() throws InterruptedException {
+    void aWaveIsChosenAmongTheTargetsThatAreStillDue() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
             fleet.root()
                     .transactVoid(edits ->
@@ -143,7 +143,7 @@ class WavesTest {
             fleet.duringCall = target -> {
                 if (target.movedTo() != null) {
                     fleet.reconcilers().stopRollouts(PUSH, "anna");
-                    fleet.setMtu(2000);
+                    fleet.setVlan("t", 2);
                 }
             };
             fleet.root().move(path("s4"), path("t"));
@@ -240,11 +240,11 @@ class WavesTest {
 
     @Test
     @Tag("ci")
-    void valuesBeyondTheHundredthWaveFollowInAnotherRollout() throws InterruptedException {
+    void eachOfMoreThanAHundredValuesHasItsWave() throws InterruptedException {
         fleet.run(103, push -> push.waveBy("name").soak(Duration.ZERO), () -> {
             fleet.setMtu(2000);
             fleet.callsIn(20);
-            assertThat(fleet.checks).hasSize(103).last().isEqualTo(List.of("s97", "s98", "s99"));
+            assertThat(fleet.checks).hasSize(103);
         });
     }
 
@@ -316,13 +316,14 @@ class WavesTest {
     }
 
     @Test
-    void aFirstWaveGoesBeforeTheCallsOfALargeOne() throws InterruptedException {
+    void theWayBackGoesBeforeTheCallsOfALargeWave() throws InterruptedException {
         fleet.run(10, push -> push.waves("1").concurrency(1), () -> {
             fleet.duringCall = target -> fleet.scheduler.rest(TimeUnit.SECONDS.toNanos(3));
-            fleet.setMtu(2000);
-            assertThat(fleet.callsIn(15)).isEqualTo("s0 s1");
-            fleet.root().put(path("t"), node("t", 1));
-            assertThat(fleet.callsIn(3)).isEqualTo("t");
+            fleet.setVlans(0, 10, 2);
+            assertThat(fleet.callsIn(18)).isEqualTo("s0 s1 s2");
+            fleet.setVlan("s1", 1);
+
+            assertThat(fleet.callsIn(3)).isEqualTo("s1");
         });
     }
 }

@@ -33,6 +33,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param tolerate number of targets that may fail without halting their roll-out; 0 by default
  * @param waveTimeout time for the calls of a wave, and again for its check; 10m by default
  * @param window hours in which calls begin, such as Sat 02:00-04:00 Europe/Lisbon; by default all
+ * @param excuseAbsent whether confirmations, waits and the order of wave-by leave absent targets out
  */
 public record ReconcilerProperties(
         @DefaultValue("true") boolean enabled,
@@ -53,7 +54,74 @@ public record ReconcilerProperties(
         @Nullable String check,
         @Nullable Long tolerate,
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration waveTimeout,
-        @Nullable String window) {
+        @Nullable String window,
+        @DefaultValue("false") boolean excuseAbsent) {
+
+    /**
+     * Creates properties that excuse no absent target.
+     *
+     * @param enabled see {@link #enabled()}
+     * @param branch see {@link #branch()}
+     * @param instance see {@link #instance()}
+     * @param concurrency see {@link #concurrency()}
+     * @param timeout see {@link #timeout()}
+     * @param backoff see {@link #backoff()}
+     * @param callsPerSecond see {@link #callsPerSecond()}
+     * @param pauseAfterFailures see {@link #pauseAfterFailures()}
+     * @param allowMassRemoval see {@link #allowMassRemoval()}
+     * @param sealed see {@link #sealed()}
+     * @param collectGarbage see {@link #collectGarbage()}
+     * @param drift see {@link #drift()}
+     * @param waves see {@link #waves()}
+     * @param waveBy see {@link #waveBy()}
+     * @param soak see {@link #soak()}
+     * @param check see {@link #check()}
+     * @param tolerate see {@link #tolerate()}
+     * @param waveTimeout see {@link #waveTimeout()}
+     * @param window see {@link #window()}
+     */
+    public ReconcilerProperties(
+            boolean enabled,
+            @Nullable String branch,
+            @Nullable String instance,
+            @Nullable Integer concurrency,
+            @Nullable Duration timeout,
+            @Nullable Backoff backoff,
+            @Nullable Double callsPerSecond,
+            @Nullable Long pauseAfterFailures,
+            boolean allowMassRemoval,
+            boolean sealed,
+            boolean collectGarbage,
+            @Nullable Drift drift,
+            @Nullable List<String> waves,
+            @Nullable String waveBy,
+            @Nullable Duration soak,
+            @Nullable String check,
+            @Nullable Long tolerate,
+            @Nullable Duration waveTimeout,
+            @Nullable String window) {
+        this(
+                enabled,
+                branch,
+                instance,
+                concurrency,
+                timeout,
+                backoff,
+                callsPerSecond,
+                pauseAfterFailures,
+                allowMassRemoval,
+                sealed,
+                collectGarbage,
+                drift,
+                waves,
+                waveBy,
+                soak,
+                check,
+                tolerate,
+                waveTimeout,
+                window,
+                false);
+    }
 
     static final ReconcilerProperties DEFAULTS =
             new ReconcilerProperties(true, null, null, null, null, null, null, null, false, false, true, null);
@@ -143,7 +211,10 @@ public record ReconcilerProperties(
 
     /** Gives a builder all settings but those of drift and the check. */
     void applyTo(Reconciler.Builder<?> builder) {
-        builder.allowMassRemoval(allowMassRemoval).sealed(sealed).collectGarbage(collectGarbage);
+        builder.allowMassRemoval(allowMassRemoval)
+                .sealed(sealed)
+                .collectGarbage(collectGarbage)
+                .excuseAbsent(excuseAbsent);
         Optional.ofNullable(branch).ifPresent(builder::branch);
         Optional.ofNullable(instance).ifPresent(builder::instance);
         Optional.ofNullable(concurrency).ifPresent(builder::concurrency);

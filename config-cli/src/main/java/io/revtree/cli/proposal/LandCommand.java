@@ -5,6 +5,7 @@ import io.revtree.Commit;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
+import io.revtree.cli.confirm.DeliveryNotes;
 import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.Output;
@@ -57,22 +58,24 @@ public final class LandCommand extends ProposalCommand {
                 if (proposal.deadline() == null
                         || (proposal.state() != Proposal.State.OPEN
                                 && landing.get().deadline() == null)) {
-                    print(landing.get(), out);
+                    print(landing.get(), tree, out);
                 } else {
                     new ConfirmedCommit(tree.service(), address(), terminal(), this::nextCommand)
-                            .make(landing, isDetached, outcome -> print(outcome, out));
+                            .make(landing, isDetached, outcome -> print(outcome, tree, out));
                 }
             });
         }
     }
 
-    private void print(Outcome outcome, Output out) {
+    private void print(Outcome outcome, TreeConnection tree, Output out) {
         Commit commit = outcome.commit();
         Proposal proposal = outcome.proposal();
         if (commit != null) {
             landed("commit " + commit.id() + " was made");
             out.line(commit.id().toString());
             out.flush();
+            DeliveryNotes.of(tree.service(), commit, proposal == null ? null : proposal.deadline(), this::nextCommand)
+                    .forEach(this::note);
             outcome.reliesOn().forEach(waiting -> note(DeadlineLines.reliance(waiting, this::nextCommand)));
         } else {
             note("nothing changed"

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "retry",
         description = {
             "Make targets of a reconciler due at once.",
-            "The targets at or below PATH are called again even if they are applied. The command does not wait for the calls; status shows them."
+            "The targets at or below PATH are called again even if they are applied, and the halts that they have caused end. The command does not wait for the calls; status shows them."
         },
         footer = {"", "Examples:", "  revtree retry push /devices/olt-01", "  revtree retry push --all"})
 public final class RetryCommand extends ReconcilerCommand {
@@ -26,17 +26,31 @@ public final class RetryCommand extends ReconcilerCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "The target, or a node above targets.")
     private @Nullable String path;
 
-    @Option(names = "--all", description = "Retry all targets that have failed or drifted.")
+    @Option(names = "--all", description = "Retry all targets that have failed, also in a check, or have drifted.")
     private boolean isAll;
+
+    @Option(
+            names = "--give-up",
+            description =
+                    "Drop the pending removals at or below PATH, for hosts that are gone. This needs the role admin.")
+    private boolean givesUp;
 
     @Override
     protected void run(Output out) {
         if (isAll == (path != null)) {
             throw usage("give either the PATH of a target or --all");
         }
+        if (givesUp && isAll) {
+            throw usage("--give-up needs the PATH of a removed target");
+        }
         try (TreeConnection tree = openToWrite()) {
             Reconcilers reconcilers = tree.service().reconcilers();
             ReconcilerStatus status = named(reconcilers, name);
+            if (givesUp && path != null) {
+                note(Text.count(reconcilers.giveUp(name, path), "removal is", "removals are")
+                        + " given up; no call wipes these devices");
+                return;
+            }
             long count = path == null ? reconcilers.retryAll(name) : reconcilers.retry(name, path);
             if (count == 0) {
                 note("no target has failed or drifted");
@@ -44,7 +58,7 @@ public final class RetryCommand extends ReconcilerCommand {
             }
             note(Text.count(count, "target is", "targets are")
                     + (status.rollouts() == null ? " due at once" : " due; waves and the window still apply"));
-            noteIfStopped(status);
+            noteIfStopped(reconcilers.status(name));
         }
     }
 }

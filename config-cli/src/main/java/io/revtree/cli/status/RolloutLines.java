@@ -1,6 +1,5 @@
 package io.revtree.cli.status;
 
-import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.text.Text;
 import io.revtree.status.Rollout;
@@ -12,7 +11,7 @@ record RolloutLines(Rollouts rollouts, Output out) {
     /** Prints a line for each roll-out, as a part of the reconciler's status. */
     void printSummary() {
         for (Rollout rollout : rollouts.open()) {
-            out.line("  roll-out " + rollout.number() + ", wave " + rollout.wave() + " of "
+            out.line(title(rollout) + ", wave " + rollout.wave() + " of "
                     + rollout.waves().size() + ": " + wave(rollout, rollout.wave()));
             printError(rollout);
         }
@@ -23,8 +22,7 @@ record RolloutLines(Rollouts rollouts, Output out) {
     void printWaves(String name) {
         out.line(out.style().heading(name) + ": " + Text.plain(rollouts.policy()));
         for (Rollout rollout : rollouts.open()) {
-            out.line("  roll-out " + rollout.number() + " began " + out.style().moment(rollout.began()) + ", at commit "
-                    + CommitLines.shortId(rollout.commit()));
+            out.line(title(rollout) + " began " + out.style().moment(rollout.began()));
             for (int number = 1; number <= rollout.waves().size(); number++) {
                 String value = rollout.waves().get(number - 1).value();
                 out.line("    wave " + number + (value == null ? "" : " (" + Text.plain(value) + ")") + ": "
@@ -34,13 +32,18 @@ record RolloutLines(Rollouts rollouts, Output out) {
                 }
             }
             if (rollout.last() > 0) {
-                out.line("    after the waves: " + Text.count(rollout.last(), "target", "targets"));
+                out.line("    absent or tolerated: " + Text.count(rollout.last(), "target", "targets"));
             }
         }
         if (rollouts.open().isEmpty()) {
             out.line("  " + Text.count(rollouts.held(), "target is", "targets are") + " held");
         }
         printHolds();
+    }
+
+    private static String title(Rollout rollout) {
+        return "  roll-out " + rollout.number()
+                + (rollout.carries().isEmpty() ? "" : " of " + Text.plain(String.join(", ", rollout.carries())));
     }
 
     private String wave(Rollout rollout, int number) {
@@ -60,10 +63,11 @@ record RolloutLines(Rollouts rollouts, Output out) {
     private String phase(Rollout rollout) {
         String until = rollout.until() == null ? null : out.style().moment(rollout.until());
         return switch (rollout.phase()) {
-            case CALLING -> "waits for its calls" + (until == null ? "" : ", and times out " + until);
+            case CALLING -> until == null ? "waits for its turn" : "waits for its calls, and times out " + until;
             case CLOSED -> "waits for the window";
             case SOAKING -> "the soak ends " + until;
-            case CHECKING -> "waits for the check";
+            case CHECKING ->
+                until == null ? "waits for the check" : "waits for its agents to ask again, and times out " + until;
             case HALTED ->
                 "halted" + (rollout.causes().isEmpty() ? "" : " at " + Text.plain(String.join(", ", rollout.causes())));
         };
@@ -71,6 +75,12 @@ record RolloutLines(Rollouts rollouts, Output out) {
 
     private void printError(Rollout rollout) {
         StatusLines.linesOf(rollout.error()).forEach(line -> out.line("      | " + line));
+        if (!rollout.heldPlaces().isEmpty()) {
+            out.line("      the halt holds every change of " + Text.plain(String.join(", ", rollout.heldPlaces()))
+                    + ": " + Text.count(rollout.held(), "further target", "further targets"));
+        } else if (rollout.held() > 0) {
+            out.line("      a halt holds " + Text.count(rollout.held(), "target", "targets") + " of it");
+        }
     }
 
     private void printHolds() {

@@ -14,6 +14,7 @@ import io.revtree.service.text.Text;
 import io.revtree.status.Arrival;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
+import io.revtree.status.Rollouts;
 import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,14 +57,15 @@ public final class StatusCommand extends ReconcilerCommand {
             names = "--wait",
             paramLabel = "REV",
             description = "Wait until every target has been applied from this commit or a later one, or needs no call"
-                    + " for it. A commit that was taken back has not arrived, and ends the wait. Without a name,"
+                    + " for it. A check of the waves has to pass too. A commit that was taken back or is halted ends the wait. Without a name,"
                     + " wait for all reconcilers whose branch has the commit.")
     private @Nullable String revision;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "The longest wait for all reconcilers together, such as 30s; by default " + TIMEOUT + ".")
+            description = "The longest wait for all reconcilers together, such as 30s; by default " + TIMEOUT
+                    + ", and longer while soaks bring progress.")
     private @Nullable String timeout;
 
     @Option(
@@ -139,8 +141,10 @@ public final class StatusCommand extends ReconcilerCommand {
                 .map(status -> status.name() + ": "
                         + (status.problem() != null
                                 ? "the targets cannot be compared"
-                                : Text.count(status.targets() - status.applied(), "target is", "targets are")
-                                        + " not applied"))
+                                : status.applied() == status.targets()
+                                        ? "the waves have not passed"
+                                        : Text.count(status.targets() - status.applied(), "target is", "targets are")
+                                                + " not applied"))
                 .toList();
     }
 
@@ -173,21 +177,30 @@ public final class StatusCommand extends ReconcilerCommand {
         }
         List<String> missing = new ArrayList<>();
         for (String each : names) {
-            Arrival arrival = reconcilers.await(each, id, Duration.ofNanos(endNanos - System.nanoTime()));
+            Arrival arrival = awaitSoaks(
+                    reconcilers, each, reconcilers.await(each, id, Duration.ofNanos(endNanos - System.nanoTime())));
             ReconcilerStatus status = reconcilers.status(each);
             if (!printed.contains(each)) {
                 lines.print(status, arrival);
                 printed.add(each);
             }
+            if (!arrival.excused().isEmpty()) {
+                note(each + ": absent targets are left out, such as "
+                        + Text.plain(String.join(", ", arrival.excused())));
+            }
             CommitId rollback = arrival.takenBackBy();
             if (rollback != null) {
                 missing.add(each + ": " + shortId + " was taken back by commit " + CommitLines.shortId(rollback) + "; "
                         + nextCommand("show " + CommitLines.shortId(rollback)) + " tells why");
+            } else if (!arrival.isComplete() && arrival.halted() > 0) {
+                missing.add(
+                        each + ": " + shortId + " is halted at " + Text.count(arrival.halted(), "target", "targets"));
             } else if (!arrival.isComplete()) {
                 missing.add(each + ": " + shortId
                         + (arrival.isOnBranch()
                                 ? " has not arrived at " + Text.count(arrival.waiting(), "target", "targets")
                                         + " within " + timeoutText()
+                                        + (timeout == null && status.rollouts() != null ? " and the soaks" : "")
                                         + (arrival.targets() > status.targets()
                                                 ? ", counting those that you cannot see"
                                                 : "")
@@ -195,6 +208,23 @@ public final class StatusCommand extends ReconcilerCommand {
             }
         }
         return missing;
+    }
+
+    /** Extends the default time-out by three soaks at a time, for as long as each extension brings progress. */
+    private Arrival awaitSoaks(Reconcilers reconcilers, String reconciler, Arrival first) throws InterruptedException {
+        Arrival arrival = first;
+        for (long before = Long.MAX_VALUE; timeout == null && arrival.waiting() > 0 && arrival.waiting() < before; ) {
+            Rollouts rollouts = reconcilers.status(reconciler).rollouts();
+            if (rollouts == null
+                    || rollouts.soakSeconds() == 0
+                    || rollouts.open().isEmpty()) {
+                break;
+            }
+            before = arrival.waiting();
+            arrival = reconcilers.await(
+                    reconciler, arrival.commit().toString(), longestWait().plusSeconds(3 * rollouts.soakSeconds()));
+        }
+        return arrival;
     }
 
     /** Returns whether a branch is known not to have a commit. A reconciler with a problem cannot tell, and its branch may be unknown. */

@@ -46,7 +46,19 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
         } else {
             printFirst(status, arrival != null && arrival.waiting() > 0);
         }
+        printAbsent(status, isPending || (arrival != null && arrival.waiting() > 0));
         out.flush();
+    }
+
+    /** Prints the absent targets that are not listed above. */
+    private void printAbsent(ReconcilerStatus status, boolean hasListedDue) {
+        targets(status, status.notFetched() == null ? TargetQuery.PENDING : TargetQuery.ALL)
+                .limit(status.absent() == 0 ? 0 : isPending ? Long.MAX_VALUE : SEARCHED_MAX)
+                .filter(target -> target.isAbsent()
+                        && target.error() == null
+                        && (!hasListedDue || target.state() == TargetStatus.State.APPLIED))
+                .limit(isPending ? status.absent() : Math.min(status.absent(), SHOWN_MAX))
+                .forEach(target -> printTarget(target, 0));
     }
 
     private void printJson(ReconcilerStatus status, @Nullable Arrival arrival) {
@@ -77,6 +89,7 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
                 + (rollouts == null || rollouts.held() == 0 ? "" : ", " + rollouts.held() + " of them held")
                 + (notFetched == 0 ? "" : ", " + notFetched + " not fetched")
                 + (status.drifted() == 0 ? "" : ", " + style.removed(status.drifted() + " drifted"))
+                + (status.absent() == 0 ? "" : ", " + status.absent() + " absent")
                 + (status.oldestDue() == null ? "" : "; the oldest became due " + style.moment(status.oldestDue())));
         if (!status.pattern().isEmpty()) { // damaged records have none
             out.line("  follows " + status.pattern() + " on " + status.branch()
@@ -127,6 +140,10 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
                 + (target.isRemoved() ? ", removed from the tree" : "")
                 + (target.held() == null ? "" : ", " + Text.plain(target.held()))
                 + (Boolean.TRUE.equals(target.notFetched()) ? ", not fetched" : "")
+                + (target.isAbsent() ? ", absent" : "")
+                + (target.lastSeen() != null
+                        ? ", last seen " + style.moment(target.lastSeen())
+                        : target.isAbsent() && target.notFetched() != null ? ", never seen" : "")
                 + (target.attempts() == 0 ? "" : ", " + Text.count(target.attempts(), "attempt", "attempts"))
                 + (target.nextTry() == null ? "" : ", next try " + style.moment(target.nextTry())));
         List<String> lines = linesOf(target.error());
@@ -147,7 +164,10 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
 
     /** Returns the targets that are not applied. A page is read when the stream reaches it. */
     private Stream<TargetStatus> pending(ReconcilerStatus status) {
-        TargetQuery query = TargetQuery.PENDING;
+        return targets(status, TargetQuery.PENDING);
+    }
+
+    private Stream<TargetStatus> targets(ReconcilerStatus status, TargetQuery query) {
         return Stream.of(status.name())
                 .flatMap(name -> Stream.iterate(
                         reconcilers.targets(name, query),

@@ -13,6 +13,7 @@ import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.confirm.DeadlineOptions;
+import io.revtree.cli.confirm.DeliveryNotes;
 import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SchemaLines;
@@ -215,6 +216,9 @@ public abstract class CommitCommand extends ServiceCommand {
         } else if (commit != null) {
             landed("commit " + commit.id() + " was made");
             out.line(commit.id().toString());
+            out.flush();
+            DeliveryNotes.of(tree.service(), commit, deadline.deadline(), this::nextCommand)
+                    .forEach(this::note);
         } else if (dryRun) {
             printPreview(outcome, tree, out);
         } else {

@@ -4,11 +4,11 @@
  *
  * <p><b>Reconciler.</b> A reconciler works in rounds, whose steps are in the class comment of {@code Engine} in {@code config-reconciler}.
  * In the same module, {@code Call} runs the driver for one target. In {@code config-core}, {@code HeadComparison} decides which targets
- * need a call, {@code LedgerEdit} updates the reconciler's stored records of each target, {@code Handovers} orders the two calls of a move,
+ * need a call, {@code Transitions} is the state machine of each target, {@code Handovers} orders the two calls of a move,
  * and {@code LeaseKeeper} holds the lease that lets only one instance work.
  *
- * <p><b>Roll-out.</b> {@code Holds} decides whether a target may be called. {@code Stages} follows the changes of single targets,
- * {@code RolloutStart} divides them into waves, and {@code RolloutEdit} passes or halts these.
+ * <p><b>Roll-out.</b> {@code Loads} computes the changes that each target carries, {@code Planner} chooses and judges the waves, and
+ * {@code Carriers} turns its decisions into permits.
  *
  * <p><b>Agent.</b> {@code AgentDispatcher} in {@code config-reconciler} pairs waiting agents with due targets, and {@code AgentEdit} records
  * their calls and reports.

@@ -70,6 +70,7 @@ public final class AgentService implements AutoCloseable {
         return reconciler.await(
                 new WaitingAgent(
                         targets,
+                        permit.caller().name(),
                         WaitingAgent.isPattern(targets) ? rights.drives() : target -> true,
                         request.fallBack(),
                         target -> isPresent.getAsBoolean()

@@ -90,12 +90,23 @@ record RemoteReconcilers(Connection connection) implements Reconcilers {
 
     @Override
     public long retry(String name, String path) {
-        return connection.call(new RetryTargets(checked(name), path, false)).retried();
+        return connection
+                .call(new RetryTargets(checked(name), path, false, false))
+                .retried();
     }
 
     @Override
     public long retryAll(String name) {
-        return connection.call(new RetryTargets(checked(name), null, true)).retried();
+        return connection
+                .call(new RetryTargets(checked(name), null, true, false))
+                .retried();
+    }
+
+    @Override
+    public long giveUp(String name, String path) {
+        return connection
+                .call(new RetryTargets(checked(name), path, false, true))
+                .retried();
     }
 
     /** Pauses a reconciler in the name of the token's owner, whatever the author is. */

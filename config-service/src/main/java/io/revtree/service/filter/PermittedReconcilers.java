@@ -129,6 +129,12 @@ public final class PermittedReconcilers implements Reconcilers {
     }
 
     @Override
+    public long giveUp(String name, String path) {
+        permit.requireAdmin("give up a removal");
+        return readable.giveUp(name, path);
+    }
+
+    @Override
     public void forget(String name) {
         permit.requireAdmin("forget a reconciler");
         readable.forget(name);

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -205,21 +206,37 @@ public interface ReconcilerOperations {
      *
      * @param path a target or a node above targets, such as {@code /devices/olt-01}; applied ones are called again too
      * @param all instead of a path: all targets that have failed or drifted
+     * @param giveUp whether to drop the pending removals at the path instead, for devices that are gone. This needs the role admin, and is audited
      */
     @Served(rpc = "RetryTargets", method = "POST", path = "/v1/reconcilers/{name}/retry", role = WRITE)
     record RetryTargets(
-            @Bind(REQUIRED) String name, @Nullable String path, boolean all) implements Operation<RetryCount> {
+            @Bind(REQUIRED) String name, @Nullable String path, boolean all, boolean giveUp)
+            implements Operation<RetryCount> {
         @Override
         public RetryCount run(Context call) {
             if (all == (path != null)) {
                 throw new IllegalArgumentException("give either path or all");
             }
             Reconcilers reconcilers = call.tree().reconcilers();
+            if (giveUp) {
+                call.permit().requireAdmin("give up a removal");
+                if (path == null) {
+                    throw new IllegalArgumentException("give_up needs a path");
+                }
+                long dropped = reconcilers.giveUp(name, path);
+                call.permit()
+                        .audit()
+                        .record(
+                                "rollout",
+                                new TreeMap<>(Map.<String, Object>of(
+                                        "reconciler", name, "action", "give-up", "path", path, "dropped", dropped)));
+                return new RetryCount(dropped);
+            }
             return new RetryCount(path == null ? reconcilers.retryAll(name) : reconcilers.retry(name, path));
         }
     }
 
-    /** The number of targets that have become due. */
+    /** The number of targets that have become due, or were given up. */
     record RetryCount(long retried) {}
 
     /** Pauses a reconciler, and records the caller's name. Open calls go on. */

@@ -6,12 +6,14 @@ import io.revtree.reconciler.DriftCheck;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Target;
+import io.revtree.reconciler.TargetAbsent;
 import io.revtree.reconciler.WaveCheck;
 import io.revtree.reconciler.internal.engine.CallInput;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The translation between the calls of a reconciler and the exit codes of programs. The output of a program goes only to the
@@ -25,10 +27,12 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
     /** The exit code of diff and cmp for a difference. */
     private static final int DRIFTED = 1;
 
-    Driver<Message> driver(UserProgram program) {
+    Driver<Message> driver(UserProgram program, @Nullable Integer absentExit) {
         return target -> {
             ProgramExit exit = run(program, target);
-            if (exit.code() != 0) {
+            if (absentExit != null && exit.code() == absentExit) {
+                throw new TargetAbsent(exit.error());
+            } else if (exit.code() != 0) {
                 throw exit.isPermanentFailure() ? new PermanentFailure(exit.error()) : new CommandFault(exit.error());
             }
             String removed = target.movedTo() == null ? " is removed" : " has moved to " + target.movedTo();

@@ -72,8 +72,15 @@ public final class ReconcileCommand extends ServiceCommand {
             Set.of("--forget", "--store", "--server", "--token-file", "--branch", "--color", "--stacktrace");
 
     /** The options that need a process or a program of the reconciler's own. */
-    private static final List<String> OPTIONS_OF_PROCESS =
-            List.of("--check", "--observe", "--observe-every", "--repair", "--listen", "--instance", "--key-file");
+    private static final List<String> OPTIONS_OF_PROCESS = List.of(
+            "--check",
+            "--absent-exit",
+            "--observe",
+            "--observe-every",
+            "--repair",
+            "--listen",
+            "--instance",
+            "--key-file");
 
     @Parameters(
             index = "0",
@@ -217,7 +224,7 @@ public final class ReconcileCommand extends ServiceCommand {
                     builder,
                     observer -> calls.driftCheck(new UserProgram(List.of(observer), environment, options.timeout())));
             waves.applyTo(builder, environment);
-            try (Reconciler reconciler = builder.start(calls.driver(program));
+            try (Reconciler reconciler = builder.start(calls.driver(program, options.absentExit()));
                     Registration unused = monitoring == null ? null : monitoring.watch(root, reconciler)) {
                 log("started for " + targets + " on the branch " + root.name()
                         + (monitoring == null ? "" : ", with metrics and health at port " + monitoring.port()));

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.reconciler.DriftCheck;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.request.TimeText;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -77,6 +78,27 @@ public final class ReconcilerOptions {
     @Option(names = "--repair", description = "Run the command for a target that has drifted, instead of reporting it.")
     private boolean repairs;
 
+    @Option(
+            names = "--absent-exit",
+            paramLabel = "CODE",
+            description =
+                    "The exit code by which the command says that it has not reached the device. No wave waits for such a target.")
+    private @Nullable Integer absentExit;
+
+    @Option(
+            names = "--excuse-absent",
+            description = "Let confirmations, status --wait and the order of --wave-by leave absent targets out.")
+    private boolean excusesAbsent;
+
+    @Nullable
+    Integer absentExit() {
+        if (absentExit != null
+                && (absentExit < 1 || absentExit > 255 || new ProgramExit(absentExit, "").isPermanentFailure())) {
+            throw new UsageFault("--absent-exit is a code from 1 to 255 other than 65, such as 69, not " + absentExit);
+        }
+        return absentExit;
+    }
+
     Duration timeout() {
         return timeout;
     }
@@ -91,7 +113,10 @@ public final class ReconcilerOptions {
      * @throws UsageFault if a value is out of range
      */
     void applyTo(Reconciler.Builder<Message> builder) {
-        builder.allowMassRemoval(allowsMassRemoval).sealed(isSealed).collectGarbage(!leavesGarbage);
+        builder.allowMassRemoval(allowsMassRemoval)
+                .sealed(isSealed)
+                .collectGarbage(!leavesGarbage)
+                .excuseAbsent(excusesAbsent);
         set("--concurrency", concurrency, builder::concurrency);
         set("--timeout", timeout, builder::timeout);
         set("--backoff", backoff, pauses -> builder.backoff(pauses.first(), pauses.max()));

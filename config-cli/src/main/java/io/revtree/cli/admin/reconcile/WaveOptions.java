@@ -41,7 +41,7 @@ final class WaveOptions {
             names = "--check",
             paramLabel = "PROGRAM",
             description =
-                    "Run this program after each soak, and halt unless it exits with 0. Its stdin has a line with the path of each target that the roll-out has applied.")
+                    "Run this program after each soak, and halt unless it exits with 0. Its stdin has a line with the path of each member of the wave, and of each target that has passed with their changes.")
     private @Nullable String check;
 
     @Option(

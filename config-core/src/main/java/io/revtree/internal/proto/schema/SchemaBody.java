@@ -25,6 +25,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The feature of a reconciler's side branch that has waves. Its state needs it, not its types. */
     public static final String ROLLOUTS = "rollouts";
 
+    /** The same for waves that follow changes, which release 0.4 would pass by. */
+    public static final String WAVES = "waves";
+
     /** The same for a reconciler that the servers run for agents. */
     public static final String AGENTS = "agents";
 
@@ -60,7 +63,7 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** Returns the body with the features that follow from its types. */
     SchemaBody ofTypes() {
         return requiring(required.stream()
-                .filter(feature -> !feature.equals(ROLLOUTS) && !feature.equals(AGENTS))
+                .filter(feature -> !List.of(ROLLOUTS, WAVES, AGENTS).contains(feature))
                 .toList());
     }
 

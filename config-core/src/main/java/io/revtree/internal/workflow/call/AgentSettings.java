@@ -13,6 +13,9 @@ import java.util.List;
  */
 public record AgentSettings(List<String> reads, boolean readsReferences, boolean isSealed, CallLimits limits) {
 
+    /** The time without a request after which the target of an agent is absent. */
+    public static final Duration ABSENCE = Duration.ofSeconds(90);
+
     public static AgentSettings of(Agents stored) {
         return new AgentSettings(
                 stored.getReadList(),

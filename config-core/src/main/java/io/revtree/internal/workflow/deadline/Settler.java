@@ -121,8 +121,17 @@ final class Settler {
                             .setFailedTarget(DeadlineRecords.line(failed, TEXT_CHARS_MAX))
                             .setError(oneLine(Objects.requireNonNullElse(progress.error(), ""))));
         }
+        String stragglers =
+                progress == null ? "" : DeadlineRecords.line(String.join(", ", progress.stragglers()), TEXT_CHARS_MAX);
         if (progress != null && progress.madeAnyDue() && progress.isApplied()) {
-            return decide(entry, Settler::waits, next -> confirmed(next, "applied by " + entry.getReconciler()));
+            return decide(
+                    entry,
+                    Settler::waits,
+                    next -> confirmed(
+                                    next,
+                                    "applied by " + entry.getReconciler()
+                                            + (stragglers.isEmpty() ? "" : ", except for absent targets"))
+                            .setFailedTarget(stragglers));
         }
         if (countdowns.leftMicros(entry) > 0) {
             return entry;
@@ -131,7 +140,10 @@ final class Settler {
         return decide(
                 entry,
                 old -> waits(old) && old.getWithin() == entry.getWithin(),
-                next -> next.setState(State.TAKING_BACK).setReason(reason));
+                next -> next.setState(State.TAKING_BACK)
+                        .setReason(reason)
+                        .setFailedTarget(stragglers)
+                        .setError(stragglers.isEmpty() ? "" : "absent or failing"));
     }
 
     /** Returns null if there is no reconciler to ask. A fault of its records must not hold up the deadline. */

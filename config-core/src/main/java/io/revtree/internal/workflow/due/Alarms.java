@@ -1,13 +1,15 @@
 package io.revtree.internal.workflow.due;
 
-import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.internal.workflow.plan.Batch;
+import io.revtree.internal.workflow.plan.Halt;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.OpenRollout;
-import io.revtree.ledger.LedgerProtos.Pending;
-import io.revtree.ledger.LedgerProtos.WaveCount;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -20,7 +22,7 @@ public final class Alarms {
 
     private static final int KEPT_MAX = 100;
     private static final int PATHS_MAX = 5;
-    private static final String ROLLBACK = "rollback";
+    private static final String ORDER = "order";
 
     private final Records records;
     private final Header.Builder header;
@@ -37,64 +39,59 @@ public final class Alarms {
     public static Records raise(Records records, LongSupplier now) {
         Alarms alarms = new Alarms(records, now);
         alarms.raiseBrake();
-        records.header().getStagingOrBuilder().getRolloutsList().forEach(alarms::raiseHalt);
-        alarms.raiseHeldRollback();
+        alarms.raiseHalts();
         records.header().clearRaised().addAllRaised(alarms.lasting);
         return records;
     }
 
     private void raiseBrake() {
         switch (header.getPause()) {
-            case FAILURES -> raiseBrake("too many targets have failed", Pending::getCountsAsFailure);
-            case REMOVALS -> raiseBrake("more than half of its targets would be removed", Pending::getCountsAsRemoval);
+            case FAILURES -> raiseBrake("too many targets have failed", TargetState::countsAsFailure);
+            case REMOVALS -> raiseBrake("more than half of its targets would be removed", TargetState::countsAsRemoval);
             case COPY ->
                 raiseBrake("the tree is a copy or a restored backup, or its store has lost writes", row -> true);
             case NONE, OPERATOR, UNRECOGNIZED -> {}
         }
     }
 
-    private void raiseBrake(String reason, Predicate<Pending> isCause) {
+    private void raiseBrake(String reason, Predicate<TargetState> isCause) {
         note(header.getPause().name(), () -> causedBy(isCause).setIsBrake(true).setReason(reason));
     }
 
-    private void raiseHalt(OpenRollout rollout) {
-        raiseHalt(rollout, "halt", rollout.getHalt());
-        raiseHalt(rollout, "stop", rollout.getStop().split(": ", 2)[0]); // an error may follow, and quote a value
-    }
-
-    private void raiseHalt(OpenRollout rollout, String kind, String reason) {
-        int wave = rollout.getWave() + 1;
-        if (!reason.isEmpty()) {
+    private void raiseHalts() {
+        if (!header.getStagingOrBuilder().getPlan().getProblem().isEmpty()) {
             note(
-                    kind + " " + rollout.getNumber() + " " + wave,
+                    ORDER,
                     () -> Alarm.newBuilder()
-                            .setReason("roll-out " + rollout.getNumber() + ", wave " + wave + ": " + reason)
-                            .setCommit(rollout.getCommit())
-                            .setTargets(rollout.getWavesList().stream()
-                                    .skip(rollout.getAccepted())
-                                    .mapToLong(WaveCount::getFailed)
-                                    .sum())
-                            .addAllPaths(rollout.getCausesList()));
+                            .setReason("no wave opens, because the field of --wave-by cannot order the targets"));
+        }
+        if (records.storedBoard().hasEditedHalts()) {
+            records.board().halts.values().forEach(halt -> note("halt " + halt.number(), () -> alarm(halt)));
+        } else if (records.hasWaves()) {
+            header.getRaisedList().stream()
+                    .filter(condition -> condition.matches("(halt|stop|rollback).*"))
+                    .forEach(lasting::add);
         }
     }
 
-    private void raiseHeldRollback() {
-        if (header.getStagedRollbacks() > 0) {
-            Holds holds = records.holds(now.getAsLong());
-            Predicate<Pending> isHeld = row -> Holds.isStagedRollback(row) && holds.of(row) != null;
-            if (header.getRaisedList().contains(ROLLBACK) || records.pending().anyMatch(isHeld)) {
-                note(ROLLBACK, () -> causedBy(isHeld).setReason("another change holds a rollback"));
-            }
-        }
+    private Alarm.Builder alarm(Halt halt) {
+        Batch batch = Objects.requireNonNull(records.board().batches.get(Collections.max(halt.batches())));
+        Set<String> causes = halt.isStop() ? Set.of() : halt.targets();
+        return Alarm.newBuilder()
+                .setReason("roll-out " + batch.number() + ", wave "
+                        + Math.max(1, batch.waves().size()) + ": " + halt.reason())
+                .setCommit(batch.start().commit())
+                .setTargets(causes.size())
+                .addAllPaths(causes.stream().limit(PATHS_MAX).toList());
     }
 
-    private Alarm.Builder causedBy(Predicate<Pending> isCause) {
+    private Alarm.Builder causedBy(Predicate<TargetState> isCause) {
         return Alarm.newBuilder()
                 .setTargets(records.pending().filter(isCause).count())
                 .addAllPaths(records.pending()
                         .filter(isCause)
                         .limit(PATHS_MAX)
-                        .map(Records::path)
+                        .map(TargetState::path)
                         .toList());
     }
 

@@ -13,6 +13,7 @@ import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.LazyPath;
@@ -161,6 +162,20 @@ public final class CommitState {
     /** Returns a target with everything below it as one message, with sealed secrets. */
     public ByteString content(String target) {
         return tree.read(ConfigPath.parse(target), -1).toByteString();
+    }
+
+    public NodeType typeAt(String target) {
+        return ResolvedPath.of(tree.context().rootType(), ConfigPath.parse(target))
+                .type();
+    }
+
+    /** Returns whether the schema has a container at a path. */
+    public boolean isContainer(ConfigPath path) {
+        try {
+            return ResolvedPath.of(tree.context().rootType(), path).container() != null;
+        } catch (NodeNotFoundException | InvalidPathException e) {
+            return false;
+        }
     }
 
     public TreeSchema schema() {

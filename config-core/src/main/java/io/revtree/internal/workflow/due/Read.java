@@ -11,6 +11,7 @@ import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
+import io.revtree.internal.workflow.state.TargetKeys;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
@@ -93,6 +94,11 @@ public record Read(String text) {
         return kind().equals(REFERENCES);
     }
 
+    /** Returns the same kind of read at another path. A search stays where it is, since its kind has the path too. */
+    Read at(ConfigPath other) {
+        return kind().startsWith(FIND) ? this : of(other, kind());
+    }
+
     private static Read of(ConfigPath path, String kind) {
         return new Read(path + AFTER_PATH + kind);
     }
@@ -104,7 +110,7 @@ public record Read(String text) {
     public Read canonical(NodeType program, NodeType stored) {
         ConfigPath path = Objects.requireNonNullElse(Spelling.translate(path(), program, stored), path());
         Read read = of(path, kind());
-        for (; read.text.length() > Records.CHARS_MAX; path = path.above()) {
+        for (; read.text.length() > TargetKeys.CHARS_MAX; path = path.above()) {
             read = of(path, CONTENT + -1);
         }
         return read;

@@ -1,36 +1,44 @@
 package io.revtree.internal.workflow.due;
 
+import static io.revtree.internal.workflow.state.TargetKeys.beginning;
+import static io.revtree.internal.workflow.state.TargetKeys.key;
+
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.node.Node;
-import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.workflow.rollout.Holds;
-import io.revtree.internal.workflow.rollout.Roster;
+import io.revtree.internal.workflow.plan.Batch;
+import io.revtree.internal.workflow.plan.Board;
+import io.revtree.internal.workflow.plan.Carrier;
+import io.revtree.internal.workflow.plan.Planner;
+import io.revtree.internal.workflow.plan.WaveRules;
+import io.revtree.internal.workflow.plan.WaveSizes;
+import io.revtree.internal.workflow.rollout.Sightings;
+import io.revtree.internal.workflow.rollout.StoredBoard;
+import io.revtree.internal.workflow.rollout.WaveClock;
+import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetKeys;
+import io.revtree.internal.workflow.state.TargetState;
+import io.revtree.internal.workflow.state.TargetTable;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Member;
-import io.revtree.ledger.LedgerProtos.OpenRollout;
-import io.revtree.ledger.LedgerProtos.Pending;
-import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
 import io.revtree.ledger.LedgerProtos.Policy;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Reader;
+import io.revtree.ledger.LedgerProtos.Receipt;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
-import io.revtree.ledger.LedgerProtos.Stage;
 import io.revtree.store.BlobId;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -38,21 +46,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state of a reconciler's side branch, with edits in memory. It keeps the index of readers and the counts of the brakes in step
- * with the records. Only reads are thread-safe.
+ * One state of a reconciler's side branch, with edits in memory. It keeps the index of readers in step with the results.
+ * Only reads are thread-safe.
  */
 public final class Records {
-
-    /** Longest path or read within a key. Two of them fit into one key, at three bytes a character. */
-    static final int CHARS_MAX = 600;
 
     /** Most different reads of one call. */
     public static final int READS_MAX = 10_000;
 
-    private static final int SHORTENED_CHARS = 500;
+    /** The {@code from} of a read that no call has made yet. */
+    private static final long EXPECTED = Long.MAX_VALUE;
 
     // No path has a control character.
-    private static final String SHORTENED = "\r";
+
     private static final String BEFORE_TARGET = "\n";
     private static final String AFTER_TARGETS = "\u000b";
 
@@ -60,14 +66,16 @@ public final class Records {
     private final Header stored;
     private final Header.Builder header;
     private final SideTable<Result> results;
-    private final SideTable<Pending> pending;
+    private final TargetTable pending;
     private final SideTable<Reader> readers;
 
     private final SideTable<Member> members;
     private final SideTable<Alarm> alarms;
-    private final Roster roster;
+    private final SideTable<Receipt> receipts;
+    private final Sightings sightings;
+    private final StoredBoard board;
 
-    /** The targets whose stages may be out of date. */
+    /** The targets whose carriers may be out of date. */
     private Set<String> edited = new LinkedHashSet<>();
 
     private boolean savesCursor;
@@ -77,11 +85,13 @@ public final class Records {
         this.stored = (Header) tree.root().message();
         this.header = stored.toBuilder();
         this.results = new SideTable<>(tree, Header.RESULTS_FIELD_NUMBER, Result.class);
-        this.pending = new SideTable<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
+        this.pending = new TargetTable(tree, header);
         this.readers = new SideTable<>(tree, Header.READERS_FIELD_NUMBER, Reader.class);
         this.members = new SideTable<>(tree, Header.MEMBERS_FIELD_NUMBER, Member.class);
         this.alarms = new SideTable<>(tree, Header.ALARMS_FIELD_NUMBER, Alarm.class);
-        this.roster = new Roster(header, members, Records::key);
+        this.receipts = new SideTable<>(tree, Header.RECEIPTS_FIELD_NUMBER, Receipt.class);
+        this.sightings = new Sightings(tree, this::noteEdited);
+        this.board = new StoredBoard(tree, header, pending);
     }
 
     public Header.Builder header() {
@@ -107,7 +117,10 @@ public final class Records {
 
     /** Returns the features that a program must know to act on these records, sorted. */
     public List<String> features() {
-        return Stream.of(hasAgents() ? SchemaBody.AGENTS : null, hasWaves() ? SchemaBody.ROLLOUTS : null)
+        return Stream.of(
+                        hasAgents() ? SchemaBody.AGENTS : null,
+                        hasWaves() ? SchemaBody.ROLLOUTS : null,
+                        hasPlan() ? SchemaBody.WAVES : null)
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -120,8 +133,8 @@ public final class Records {
         };
     }
 
-    public boolean isPaused(Pending row) {
-        return header.getPause() != Header.Pause.NONE && !(PendingRows.isUrgent(row) && passesUrgent());
+    public boolean isPaused(TargetState row) {
+        return header.getPause() != Header.Pause.NONE && !(row.isUrgent() && passesUrgent());
     }
 
     /** Lets a move of the cursor count as an edit. */
@@ -131,15 +144,18 @@ public final class Records {
 
     /** Returns whether there is an edit. A move of the cursor alone is none, because the next comparison repeats it. */
     public boolean isEdited() {
+        if (hasPlan()) {
+            board.writeTo(header);
+        }
         Header.Builder other = header.clone();
         if (!savesCursor
                 && stored.hasCursor()
                 && stored.getCursor().getSchema().equals(header.getCursor().getSchema())) {
             other.setCursor(stored.getCursor());
         }
-        return results.isEdited()
+        return tables().stream().anyMatch(SideTable::isEdited)
                 || pending.isEdited()
-                || members.isEdited()
+                || board.isEdited()
                 || !other.build().equals(stored);
     }
 
@@ -150,32 +166,21 @@ public final class Records {
         }
         Header next = header.build();
         Node root = next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray());
-        return roster.writeTo(readers.writeTo(pending.writeTo(results.writeTo(alarms.writeTo(tree.withRoot(root))))));
+        Tree written = board.writeTo(pending.writeTo(tree.withRoot(root)));
+        for (SideTable<?> table : tables()) {
+            written = table.writeTo(written);
+        }
+        return written;
+    }
+
+    private List<SideTable<?>> tables() {
+        return List.of(results, readers, members, alarms, receipts, sightings.table());
     }
 
     // Keys
 
-    private static String key(String path) {
-        if (path.length() <= CHARS_MAX) {
-            return path;
-        }
-        byte[] hash = Envelope.newDigest().digest(path.getBytes(StandardCharsets.UTF_8));
-        return beginning(path) + SHORTENED + HexFormat.of().formatHex(hash);
-    }
-
-    private static String beginning(String path) {
-        if (path.length() <= SHORTENED_CHARS) {
-            return path;
-        }
-        return path.substring(0, SHORTENED_CHARS - (Character.isLowSurrogate(path.charAt(SHORTENED_CHARS)) ? 1 : 0));
-    }
-
     public static String path(Result row) {
-        return row.getPath().isEmpty() ? row.getKey() : row.getPath();
-    }
-
-    public static String path(Pending row) {
-        return row.getPath().isEmpty() ? row.getKey() : row.getPath();
+        return TargetKeys.path(row.getKey(), row.getPath());
     }
 
     /** Compares paths in the order of their records. */
@@ -212,10 +217,10 @@ public final class Records {
     public void putResult(String path, Result.@Nullable Builder result, long firstAfter) {
         String key = key(path);
         Result old = Objects.requireNonNullElse(results.get(key), Result.getDefaultInstance());
-        Pending row = pending.get(key);
+        TargetState row = pending.get(path);
         if (result != null && row != null) {
-            result.setAdded(row.getHasResult() ? old.getAdded() : added(row))
-                    .setSince(row.getSince())
+            result.setAdded(row.hasResult() ? old.getAdded() : row.added())
+                    .setSince(row.since())
                     .setGiven(Math.max(0, firstAfter - 1));
         }
         Set<String> unused = readsOf(old);
@@ -281,8 +286,10 @@ public final class Records {
     // Additions. One that overtakes a failing or braked removal may be of the same device.
 
     /** Notes that the first call of a target begins. */
-    public void beginAddition(Pending row) {
-        header.setAdded(Math.max(header.getAdded(), row.getMovedFrom().isEmpty() ? added(row) : row.getAdded()));
+    public void beginAddition(TargetState row) {
+        header.setAdded(Math.max(
+                header.getAdded(),
+                row.move().from().isEmpty() ? row.added() : row.node().added()));
     }
 
     public boolean hasBegunAdditionSince(long sequence) {
@@ -297,8 +304,8 @@ public final class Records {
         return Stream.concat(
                 results().filter(row -> row.getAdded() >= sequence).map(Records::path),
                 pending()
-                        .filter(row -> !row.getHasResult() && added(row) >= sequence)
-                        .map(Records::path));
+                        .filter(row -> !row.hasResult() && row.added() >= sequence)
+                        .map(TargetState::path));
     }
 
     /** Notes that a target has its node again, so that a removal which is pending by then may be of the same device. */
@@ -308,15 +315,10 @@ public final class Records {
             replaceResult(result.toBuilder().setAdded(sequence));
             header.setAdded(Math.max(header.getAdded(), sequence));
         }
-        Pending row = pending(path);
+        TargetState row = pending(path);
         if (row != null) {
-            putPending(path, row.toBuilder().setAdded(sequence));
+            put(row.after(new TargetEvent.Added(sequence)));
         }
-    }
-
-    /** Returns the sequence at which the node of a target without a result was added. */
-    public static long added(PendingOrBuilder row) {
-        return Math.max(row.getSince(), row.getAdded());
     }
 
     /**
@@ -325,7 +327,7 @@ public final class Records {
      */
     public void forgetSequences() {
         long oldestRemoval = pending()
-                .mapToLong(Pending::getLeft)
+                .mapToLong(row -> row.node().left())
                 .filter(left -> left > 0)
                 .min()
                 .orElse(Long.MAX_VALUE);
@@ -335,20 +337,12 @@ public final class Records {
                 .filter(row -> row.getAdded() > 0 || row.getGiven() > 0)
                 .forEach(row -> replaceResult(
                         row.toBuilder().clearSince().clearGiven().setAdded(renumbered.applyAsLong(row.getAdded()))));
-        pending()
-                .forEach(row -> putPending(
-                        path(row),
-                        row.toBuilder()
-                                .clearSince()
-                                .setLeft(renumbered.applyAsLong(row.getLeft()))
-                                .setAdded(renumbered.applyAsLong(added(row)))
-                                .clearRefusedBefore()
-                                .clearTakeBack()));
-        pending()
-                .filter(Pending::hasStage)
-                .forEach(row -> putStage(row, row.getStage().toBuilder().clearGiven()));
-        roster.rollouts().forEach(OpenRollout.Builder::clearSequence);
+        pending().forEach(row -> put(row.after(new TargetEvent.Renumbered(renumbered))));
+        if (receipts.size() > 0) {
+            receipts.clear();
+        }
         readers.all()
+                .filter(row -> row.getFrom() != EXPECTED)
                 .forEach(row -> readers.putUnchecked(
                         row.getKey(),
                         row.toBuilder()
@@ -360,72 +354,80 @@ public final class Records {
     /** Pauses the reconciler and makes all targets due, since these records do not tell what the devices have. */
     public void markAsCopy(long now) {
         header.setPause(Header.Pause.COPY).clearPausedBy();
-        roster.rollouts().forEach(roster::end);
-        Stream.concat(pending().map(Records::path), results().map(Records::path))
-                .forEach(path -> {
-                    Pending old = pending(path);
-                    Pending.Builder due =
-                            Pending.newBuilder().setUncertain(true).setSinceTime(now);
-                    if (old != null) {
-                        due.setAdded(added(old))
-                                .setLeft(old.getLeft())
-                                .setTried(old.getTried())
-                                .setVacates(old.getVacates())
-                                .setMovedTo(old.getMovedTo())
-                                .setMovedFrom(old.getMovedFrom())
-                                .addAllStrays(old.getStraysList());
-                    }
-                    putPending(path, PendingRows.setRemoved(due, old != null && old.getRemoved()));
-                });
+        if (hasWaves()) {
+            beginPlan();
+            Planner planner = planner(new Batch.Start(header.getCursor().getCommit(), now), passed -> {});
+            planner.restart();
+            planner.endHalts();
+        }
+        Stream.concat(pending().map(TargetState::path), results().map(Records::path))
+                .forEach(path -> put(state(path).after(new TargetEvent.Copied(now))));
     }
 
     // Pending targets
 
-    public @Nullable Pending pending(String path) {
-        return pending.get(key(path));
+    public @Nullable TargetState pending(String path) {
+        return pending.get(path);
     }
 
-    public Stream<Pending> pending() {
+    public Stream<TargetState> pending() {
         return pending.all();
     }
 
-    /** Sets a target as pending, after its result was set; null for one that is applied or gone. */
-    public void putPending(String path, Pending.@Nullable Builder state) {
-        String key = key(path);
-        Pending old = pending.get(key);
-        if (hasWaves() && state != null && !state.hasStage()) {
-            state.setStage(Stage.getDefaultInstance());
+    /** Returns the state of a target, also of an applied one. */
+    public TargetState state(String path) {
+        TargetState state = pending.get(path);
+        return state == null ? TargetState.applied(path) : state;
+    }
+
+    public TargetTable targets() {
+        return pending;
+    }
+
+    /** Stores the state of a target, after its result was set. */
+    public void put(TargetState state) {
+        String path = state.path();
+        boolean hasResult = (hasAgents() || !state.isApplied()) && result(path) != null;
+        TargetState old = pending.put(state, hasResult);
+        if (hasAgents() && !hasResult && state.isApplied()) {
+            sightings.remove(path);
+        } else if (hasAgents() && !hasResult && !sightings.has(path)) {
+            sightings.miss(path);
         }
-        Pending row = state == null
-                ? null
-                : state.setKey(key)
-                        .setPath(key.equals(path) ? "" : path)
-                        .setHasResult(results.get(key) != null)
-                        .build();
-        header.setFailures(header.getFailures() + difference(old, row, Pending::getCountsAsFailure));
-        header.setRemovals(header.getRemovals() + difference(old, row, Pending::getCountsAsRemoval));
-        header.setUrgent(header.getUrgent() + difference(old, row, PendingRows::isUrgent));
-        header.setFetched(header.getFetched()
-                + difference(old, row, each -> each.getOpen().hasFetched()));
-        countStagedRollback(old, row);
-        pending.putUnchecked(key, row);
-        roster.follow(path, old, row);
-        if (hasWaves()) {
-            noteEdited(path, old, row);
+        noteEdited(path);
+        if (old != null && old.isInvolved()) {
+            Stream.of(old.move().from(), old.move().to())
+                    .filter(other -> !other.isEmpty())
+                    .forEach(this::noteEdited);
         }
     }
 
-    private void countStagedRollback(@Nullable Pending old, @Nullable Pending row) {
-        header.setStagedRollbacks(header.getStagedRollbacks() + difference(old, row, Holds::isStagedRollback));
+    /** Returns the path that has yet to hand its device over to a target; null for none. */
+    public @Nullable TargetState source(TargetState row) {
+        TargetState source =
+                row.move().from().isEmpty() ? null : pending(row.move().from());
+        return source != null && source.move().to().equals(row.path()) ? source : null;
     }
 
-    private static int difference(@Nullable Pending old, @Nullable Pending row, Function<Pending, Boolean> counts) {
-        return (row != null && counts.apply(row) ? 1 : 0) - (old != null && counts.apply(old) ? 1 : 0);
+    /** Returns the same, unless its removal has failed permanently. */
+    public @Nullable TargetState giver(TargetState row) {
+        TargetState source = source(row);
+        return source == null || source.waits() ? null : source;
     }
 
-    /** Passes on the pending targets that differ from those of earlier records, as the old record and the new one. */
-    public void pendingSince(@Nullable Records earlier, BiConsumer<@Nullable Pending, @Nullable Pending> changes) {
-        pending.changesSince(earlier == null ? null : earlier.pending, (old, row) -> changes.accept(old, row));
+    public Sightings sightings() {
+        return sightings;
+    }
+
+    public Carrier.Presence presence(TargetState state) {
+        if (hasAgents()) {
+            return sightings.presence(state.path());
+        }
+        return state.trouble().isAbsence() ? Carrier.Presence.ABSENT : Carrier.Presence.PRESENT;
+    }
+
+    public boolean isAbsent(TargetState state) {
+        return presence(state) == Carrier.Presence.ABSENT;
     }
 
     /** Returns the paths of the first targets at or below a place that follow a path, which may be empty. */
@@ -434,8 +436,7 @@ public final class Records {
         Stream<String> own = Stream.of(place)
                 .filter(path -> compare(path, after) > 0)
                 .filter(path -> pending(path) != null || (!isPendingOnly && result(path) != null));
-        Stream<String> due =
-                pending.range(beginning(prefix), key(after)).map(Records::path).filter(path -> path.startsWith(prefix));
+        Stream<String> due = pending.paths(prefix, after);
         Stream<String> called =
                 isPendingOnly ? Stream.empty() : results(prefix, after).map(Records::path);
         return Stream.concat(own, Stream.concat(due.limit(limit), called.limit(limit)))
@@ -451,70 +452,145 @@ public final class Records {
         return header.hasStaging();
     }
 
-    public Roster roster() {
-        return roster;
+    /** Returns false without waves, and while these are still those of release 0.4. */
+    public boolean hasPlan() {
+        return header.getStagingOrBuilder().hasPlan();
     }
 
-    public Holds holds(long now) {
-        return new Holds(header.getStaging(), CommitObject.instant(now));
+    public Policy policy() {
+        return header.getStagingOrBuilder().getPolicy();
+    }
+
+    public StoredBoard storedBoard() {
+        return board;
+    }
+
+    public Board board() {
+        return board.board();
+    }
+
+    public @Nullable Carrier carrier(String path) {
+        return board().carriers.get(path);
+    }
+
+    public SideTable<Receipt> receipts() {
+        return receipts;
+    }
+
+    /** Returns the members of the roll-outs of release 0.4. */
+    public Stream<Member> earlierMembers() {
+        return members.all();
+    }
+
+    public WaveRules rules() {
+        return new WaveRules(
+                new WaveSizes(policy().getWaves()),
+                policy().getTolerate(),
+                header.getExcusesAbsent(),
+                WaveClock.text(policy().getWaveTimeout()));
+    }
+
+    public Planner planner(Batch.Start start, Consumer<Carrier> onPass) {
+        return new Planner(board(), rules(), start, onPass);
+    }
+
+    public WaveClock clock(long now) {
+        return new WaveClock(header.getStaging(), CommitObject.instant(now));
+    }
+
+    /** Returns whether the waves or the window keep a target from a call that it needs. */
+    public boolean isHeld(TargetState row, WaveClock clock) {
+        if (!hasWaves()
+                || row.isApplied()
+                || row.isRunning()
+                || row.waits()
+                || row.permit().isFree()
+                || isMoving(row)) {
+            return false;
+        }
+        return row.permit() == Permit.HELD
+                || (row.permit() == Permit.SCARCE && board().seats <= 0)
+                || clock.windowOpens() != null;
+    }
+
+    /** Nothing separates the two calls of a move. Once one of them has failed, a further change needs a wave again. */
+    private boolean isMoving(TargetState row) {
+        boolean isHandedOver = !row.move().from().isEmpty() && giver(row) == null;
+        boolean hasBegun = row.trouble().attempts() > 0;
+        return !row.trouble().isAbsence()
+                && (isHandedOver
+                        ? hasBegun || !row.hasError()
+                        : hasBegun && !row.move().to().isEmpty());
     }
 
     /** Sets the policy; null removes it with all roll-outs. */
     public void setPolicy(@Nullable Policy policy) {
-        boolean hadWaves = hasWaves();
-        if (policy == null) {
-            roster.rollouts().forEach(roster::end);
-            header.clearStaging();
-        } else {
+        if (policy != null && !policy.equals(policy())) {
+            if (!hasWaves() || (hasPlan() && !policy.getWaveBy().equals(policy().getWaveBy()))) {
+                beginPlan();
+            }
             header.getStagingBuilder().setPolicy(policy);
-        }
-        if (hadWaves != hasWaves()) {
-            pending().forEach(row -> putPending(path(row), row.toBuilder().clearStage()));
-        }
-    }
-
-    /** Gives the present record of a pending target a stage that is up to date. */
-    public void putStage(Pending old, Stage.Builder stage) {
-        Stage next = stage.build();
-        if (!next.equals(old.getStage())) {
-            Pending row = old.toBuilder().setStage(next).build();
-            countStagedRollback(old, row);
-            pending.putUnchecked(row.getKey(), row);
-            roster.follow(path(row), old, row);
+            board().isChosen = false;
+        } else if (policy == null && hasWaves()) {
+            header.clearStaging().clearStagedRollbacks();
+            board.clear();
+            members.clear();
+            receipts.clear();
+            readers.all()
+                    .filter(row -> row.getFrom() == EXPECTED)
+                    .forEach(row -> readers.putUnchecked(row.getKey(), null));
+            pending().forEach(row -> put(row.after(new TargetEvent.Permitted(Permit.HELD))));
         }
     }
 
-    private void noteEdited(String path, @Nullable Pending old, @Nullable Pending row) {
-        if (row == null
-                || !PendingRows.isOnlyQueued(row)
-                || header.getStagingOrBuilder().getRolloutsCount() > 0) {
+    /** Deletes any roll-outs of release 0.4, and lets the next comparison compute all carriers. */
+    public void beginPlan() {
+        header.clearStagedRollbacks()
+                .getStagingBuilder()
+                .clearRollouts()
+                .clearSearched()
+                .getPlanBuilder()
+                .clearIsDescribed();
+        members.clear();
+    }
+
+    /** Notes that the carrier of a target may be out of date. */
+    public void noteEdited(String path) {
+        if (hasWaves()) {
             edited.add(path);
         }
-        if (old != null && PendingRows.isInvolved(old)) {
-            Stream.of(old.getMovedFrom(), old.getMovedTo())
-                    .filter(other -> !other.isEmpty())
-                    .forEach(edited::add);
-        }
     }
 
-    /** Returns the targets that {@link #putPending} has edited since the last call, with their partners in moves; none without waves. */
+    /** Returns the targets that were edited since the last call, with their partners in moves; none without waves. */
     public Set<String> takeEdited() {
         Set<String> taken = edited;
         edited = new LinkedHashSet<>();
         return taken;
     }
 
+    /** Takes one target out of these. */
+    public void noteFollowed(String path) {
+        edited.remove(path);
+    }
+
     // The index of readers
 
-    /** Returns the sequence after that of the first commit at which a target made a read; 0 if it is unknown. */
-    public long readFrom(String read, String path) {
-        Reader entry = readers.get(read + BEFORE_TARGET + key(path));
-        return entry == null ? 0 : entry.getFrom();
+    /** Sets whether the next call of a target is expected to make a read, so that a change of that node concerns the target too. */
+    public void expect(String read, String path, boolean isExpected) {
+        String key = read + BEFORE_TARGET + key(path);
+        Reader old = readers.get(key);
+        if (old == null ? isExpected : old.getFrom() == EXPECTED) {
+            readers.putUnchecked(
+                    key,
+                    isExpected
+                            ? Reader.newBuilder().setKey(key).setFrom(EXPECTED).build()
+                            : null);
+        }
     }
 
     /** Returns the different recorded reads whose texts begin with a prefix. Their readers are not visited. */
     public Stream<Read> reads(String prefix) {
-        if (prefix.length() > CHARS_MAX) {
+        if (prefix.length() > TargetKeys.CHARS_MAX) {
             return Stream.empty();
         }
         return Stream.iterate(
@@ -533,6 +609,11 @@ public final class Records {
         return readers.range(prefix, prefix)
                 .filter(counts)
                 .map(row -> row.getKey().substring(prefix.length()))
-                .map(key -> key.contains(SHORTENED) ? path(Objects.requireNonNull(results.get(key))) : key);
+                .map(key -> TargetKeys.isShortened(key) ? longPath(key) : key);
+    }
+
+    private String longPath(String key) {
+        Result result = results.get(key);
+        return result != null ? path(result) : state(key).path();
     }
 }

@@ -33,8 +33,13 @@ public final class ResealedDigests {
         this.head = head;
     }
 
+    /** Returns a state that stands for an ancestor at a target. */
+    public CommitState at(CommitState older, String target) {
+        return mayBeResealed(older) ? resealed(older, ConfigPath.parse(target)) : older;
+    }
+
     public ByteString of(CommitState older, String target) {
-        return (mayBeResealed(older) ? resealed(older, ConfigPath.parse(target)) : older).digest(target);
+        return at(older, target).digest(target);
     }
 
     public ByteString of(CommitState older, Read read) {

@@ -10,8 +10,9 @@ import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Cursor;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.store.BlobId;
@@ -64,7 +65,7 @@ public final class Resealer {
         }
     }
 
-    public ByteString translated(
+    private ByteString translated(
             ByteString old, ConfigPath place, Function<CommitState, ByteString> digests, long sequence, int era) {
         ByteString digest = old;
         int reached = era;
@@ -115,14 +116,10 @@ public final class Resealer {
     }
 
     /** Returns a pending target of an earlier cursor with the types and the sealing of the head. */
-    public Pending.Builder sealed(Pending row, Cursor earlier) {
-        BlobId schema = RecordIds.id(earlier.getSchema());
-        String path = Records.path(row);
-        Pending.Builder next = row.toBuilder()
-                .setTried(sealed(path, row.getTried(), earlier.getEra()))
-                .clearStrays();
-        row.getStraysList().forEach(stray -> next.addStrays(sealed(path, stray, earlier.getEra())));
-        return row.getError().isEmpty() ? next : next.setError(error(row.getError(), schema));
+    public TargetState sealed(TargetState row, Cursor earlier) {
+        return row.after(new TargetEvent.Resealed(
+                copy -> sealed(row.path(), copy, earlier.getEra()),
+                text -> error(text, RecordIds.id(earlier.getSchema()))));
     }
 
     /** Returns a copy of a target from an era with the types and the sealing of the head. */

@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.due;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -11,7 +12,7 @@ import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.workflow.rollout.WavePlan.WaveValue;
+import io.revtree.internal.workflow.plan.Ring;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ public final class WaveField {
     private final @Nullable FieldPath field;
     private final CommitState state;
     private final ValueTypes types;
+    private boolean losesZero;
 
     /**
      * Finds the field.
@@ -47,29 +49,36 @@ public final class WaveField {
                 throw new InvalidPathException(
                         name, "cannot order waves; name a single number, text or enum value that is not a secret");
             }
+            FieldDescriptor declared = place.field();
+            losesZero |= declared != null && !declared.hasPresence() && !place.isText();
         }
+    }
+
+    /** Returns whether the value 0 counts as unset, and so comes last. */
+    public boolean losesZero() {
+        return losesZero;
     }
 
     /** Returns the value of a target. A removed one has that of its applied state. */
-    public WaveValue of(String path, Records records) {
+    public Ring of(String path, Records records) {
         try {
             Message node = field == null ? null : node(path, records);
             return field == null || node == null
-                    ? WaveValue.UNSET
+                    ? Ring.UNSET
                     : valueAt(NestedValue.of(types, node).at(field));
         } catch (InvalidPathException e) {
-            return WaveValue.UNSET; // free JSON of another shape
+            return Ring.UNSET; // free JSON of another shape
         }
     }
 
-    private static WaveValue valueAt(NestedValue place) {
+    private static Ring valueAt(NestedValue place) {
         Object value = place.value();
-        if (value == null) {
-            return WaveValue.UNSET;
+        if (value == null || place.text().isEmpty()) {
+            return Ring.UNSET;
         } else if (value instanceof EnumValueDescriptor constant) {
-            return new WaveValue(constant.getNumber(), place.text());
+            return new Ring(constant.getNumber(), place.text());
         }
-        return new WaveValue(
+        return new Ring(
                 NUMBER.matcher(place.text()).matches() ? Double.parseDouble(place.text()) : Double.MAX_VALUE,
                 place.text());
     }

@@ -2,17 +2,16 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.Sought;
 import io.revtree.internal.workflow.due.CommitState;
-import io.revtree.internal.workflow.due.PendingRows;
 import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.plan.Board;
 import io.revtree.internal.workflow.report.LedgerReport;
-import io.revtree.internal.workflow.rollout.Holds;
-import io.revtree.internal.workflow.rollout.RolloutReport;
-import io.revtree.internal.workflow.rollout.Roster;
+import io.revtree.internal.workflow.report.RolloutReport;
+import io.revtree.internal.workflow.rollout.WaveClock;
+import io.revtree.internal.workflow.state.CallState;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.Member;
-import io.revtree.ledger.LedgerProtos.OpenRolloutOrBuilder;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +19,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The due targets in one committed state of the records, from which the holder of the lease picks its calls. Immutable. */
@@ -41,13 +38,13 @@ public final class Agenda {
      * A due target.
      *
      * @param since the sequence of the first commit that it needs a call for; for an addition, of the one that added its node
-     * @param hasFailed whether its last call failed
+     * @param hasFailed whether its last call failed, or did not reach the device
      * @param nextTry the end of its backoff; null for none, as after a change or a retry
      * @param openNumber the number of its open call; 0 for none
      * @param openLease the number of the lease under which that call has begun
      * @param openTimeout the time-out of that call
      * @param isUrgent whether it is due because a commit was rolled back, so that no brake holds it
-     * @param isCanary whether it is in a first wave, for which all later changes wait
+     * @param isFree whether it needs no wave, as on the way back, so that it must not wait for the calls of one
      */
     public record Entry(
             Kind kind,
@@ -58,27 +55,31 @@ public final class Agenda {
             long openLease,
             Duration openTimeout,
             boolean isUrgent,
-            boolean isCanary) {}
+            boolean isFree) {}
 
     /**
      * A wave that waits for its check.
      *
+     * @param members their number. A verdict may be about one that has left since
      * @param soakSince tells one soak of the wave from another, so that a late verdict passes nothing
      */
-    public record SoakedWave(long rollout, int index, long soakSince) {
-
-        static SoakedWave of(OpenRolloutOrBuilder rollout) {
-            return new SoakedWave(rollout.getNumber(), rollout.getWave(), rollout.getSoakSince());
+    public record SoakedWave(long number, long members, long soakSince) {
+        static @Nullable SoakedWave of(Records records, WaveClock clock) {
+            var plan = records.header().getStagingOrBuilder().getPlan();
+            Board board = records.board();
+            return records.policy().getHasCheck() && board.members > 0 && plan.getAwaited() == 0 && clock.hasSoaked()
+                    ? new SoakedWave(board.lastWave, board.members, plan.getSoakSince())
+                    : null;
         }
     }
 
     private final Records records;
-    private final Holds holds;
+    private final WaveClock clock;
     private final CommitState head;
 
     /** @param head the state with which the records were compared, which their cursor may lag behind */
-    Agenda(Records records, CommitState head, Holds holds) {
-        this.holds = holds;
+    Agenda(Records records, CommitState head, WaveClock clock) {
+        this.clock = clock;
         this.records = records;
         this.head = head;
     }
@@ -91,61 +92,52 @@ public final class Agenda {
         return head;
     }
 
-    Holds holds() {
-        return holds;
+    WaveClock clock() {
+        return clock;
     }
 
     /** Returns the next moment at which the roll-outs need a transaction; {@link Instant#MAX} for none. */
     public Instant nextEvent() {
-        return holds.nextEvent();
+        return clock.nextEvent();
+    }
+
+    /** Returns the names of the halts and brakes that last, which cost less than their reasons. */
+    public List<String> alarms() {
+        return records.header().getRaisedList();
     }
 
     /** Returns why a roll-out is halted; null if none is. */
     public @Nullable String whyHalted(String name) {
-        return new RolloutReport(name, holds, true).whyHalted(0);
+        return records.hasWaves() ? new RolloutReport(name, records, clock).whyHalted() : null;
     }
 
-    /** Returns the waves that wait for the check, the oldest roll-out first. */
-    public List<SoakedWave> soakedWaves() {
-        return holds.staging().getRolloutsList().stream()
-                .filter(rollout -> holds.staging().getPolicy().getHasCheck() && holds.hasSoaked(rollout))
-                .map(SoakedWave::of)
-                .toList();
+    /** Returns the wave that waits for the check; null for none. */
+    public @Nullable SoakedWave soakedWave() {
+        return SoakedWave.of(records, clock);
     }
 
-    /**
-     * Returns the paths that a roll-out has applied up to a wave. A removed or a tolerated device would fail any check, and one of a passed
-     * wave may be ill from the change of a newer roll-out.
-     */
-    public List<String> appliedUpTo(SoakedWave wave) {
-        List<String> members = records.roster()
-                .members(wave.rollout)
-                .filter(member -> member.getWave() == wave.index
-                        || (member.getWave() < wave.index && !isTriedAfter(wave.rollout, Roster.path(member))))
-                .map(Roster::path)
-                .toList();
-        return head.readingAhead(members, records)
+    /** Returns the input of that check. A removed or a failing device would fail any check. */
+    public List<String> toCheck() {
+        return head.readingAhead(records.board().toCheck(), records)
                 .filter(path -> {
-                    Pending row = records.pending(path);
                     Result last = records.result(path);
-                    return last != null
-                            && !last.getFailed()
-                            && (row == null || row.getStage().getRollout() != wave.rollout);
+                    return last != null && !last.getFailed();
                 })
                 .toList();
     }
 
-    private boolean isTriedAfter(long rollout, String path) {
-        return holds.staging().getRolloutsList().stream()
-                .filter(newer -> newer.getNumber() > rollout)
-                .anyMatch(newer -> {
-                    Member member = records.roster().member(newer.getNumber(), path);
-                    return member != null && member.getWave() == newer.getWave();
-                });
+    /** Returns whether {@link AgentEdit#missSilent} would find a target. */
+    public boolean hasSilentAgents(Instant now) {
+        return AgentEdit.silent(records, CommitObject.micros(now)).findAny().isPresent();
+    }
+
+    /** Passes on the targets whose agents are sought otherwise than in an earlier agenda, or all sought ones for null. */
+    public void soughtSince(@Nullable Agenda earlier, BiConsumer<String, Sought> changes) {
+        records.sightings().changesSince(earlier == null ? null : earlier.records.sightings(), changes);
     }
 
     public Duration waveTimeout() {
-        return Duration.of(holds.staging().getPolicy().getWaveTimeout(), ChronoUnit.MICROS);
+        return Duration.of(records.policy().getWaveTimeout(), ChronoUnit.MICROS);
     }
 
     public AgentSettings agentSettings() {
@@ -179,55 +171,48 @@ public final class Agenda {
      * @throws io.revtree.CorruptObjectException if the earlier state has been collected
      */
     public void changesSince(@Nullable Agenda earlier, BiConsumer<String, @Nullable Entry> changes) {
-        records.pendingSince(earlier == null ? null : earlier.records, (old, row) -> {
-            changes.accept(Records.path(row == null ? Objects.requireNonNull(old) : row), entry(row));
-            if (old != null && !old.getMovedTo().isEmpty()) {
-                changes.accept(old.getMovedTo(), entry(records.pending(old.getMovedTo())));
+        records.targets().changesSince(earlier == null ? null : earlier.records.targets(), (old, row) -> {
+            changes.accept((row == null ? Objects.requireNonNull(old) : row).path(), entry(row));
+            if (old != null && !old.move().to().isEmpty()) {
+                changes.accept(old.move().to(), entry(records.pending(old.move().to())));
             }
         });
-        if (earlier != null) {
-            heldOtherwise(earlier).forEach(row -> changes.accept(Records.path(row), entry(row)));
+        // The window and the seats hold targets without an edit of their records.
+        if (earlier != null
+                && (!Objects.equals(clock.windowOpens(), earlier.clock.windowOpens())
+                        || hasSeats() != earlier.hasSeats()
+                        || records.hasWaves() != earlier.records.hasWaves())) {
+            records.pending()
+                    .filter(row -> records.isHeld(row, clock) != earlier.records.isHeld(row, earlier.clock))
+                    .forEach(row -> changes.accept(row.path(), entry(row)));
         }
     }
 
-    /** Returns the targets that a wave, a halt or the window has held or let go since an earlier agenda, without an edit of their records. */
-    private Stream<Pending> heldOtherwise(Agenda earlier) {
-        Stream<Pending> candidates = Objects.equals(holds.windowOpens(), earlier.holds.windowOpens())
-                ? earlier.holds.staging().getRolloutsList().stream()
-                        .flatMap(rollout -> {
-                            IntPredicate waves = holds.wavesHeldOtherwise(rollout);
-                            return waves == null
-                                    ? Stream.empty()
-                                    : earlier.records
-                                            .roster()
-                                            .members(rollout.getNumber())
-                                            .filter(member -> waves.test(member.getWave()));
-                        })
-                        .flatMap(member -> Stream.ofNullable(records.pending(Roster.path(member))))
-                : records.pending();
-        return candidates.filter(row -> (holds.of(row) == null) != (earlier.holds.of(row) == null));
+    private boolean hasSeats() {
+        return records.board().seats > 0;
     }
 
-    static Kind kind(Pending row) {
-        if (row.getRemoved() || row.getVacates()) {
+    private static Kind kind(TargetState row) {
+        if (row.isRemoved() || row.move().vacates()) {
             return Kind.REMOVAL;
         }
-        return !row.getMovedFrom().isEmpty() ? Kind.ARRIVAL : row.getHasResult() ? Kind.UPDATE : Kind.ADDITION;
+        return !row.move().from().isEmpty() ? Kind.ARRIVAL : row.hasResult() ? Kind.UPDATE : Kind.ADDITION;
     }
 
-    private @Nullable Entry entry(@Nullable Pending row) {
-        if (row == null || row.getWaits() || holds.of(row) != null || Handovers.awaited(records, row) != null) {
+    private @Nullable Entry entry(@Nullable TargetState row) {
+        if (row == null || row.waits() || records.isHeld(row, clock) || Handovers.awaited(records, row) != null) {
             return null;
         }
+        CallState.Running open = row.call() instanceof CallState.Running running ? running : null;
         return new Entry(
                 kind(row),
-                kind(row) == Kind.ADDITION ? Records.added(row) : row.getSince(),
-                !row.getError().isEmpty(),
-                row.getNextTry() == 0 ? null : CommitObject.instant(row.getNextTry()),
-                row.getOpen().getNumber(),
-                row.getOpen().getLease(),
-                Duration.ofMillis(row.getOpen().getTimeoutMillis()),
-                PendingRows.isUrgent(row),
-                row.getStage().getAwaited() && row.getStage().getWave() == 0);
+                kind(row) == Kind.ADDITION ? row.added() : row.since(),
+                !row.trouble().error().isEmpty(),
+                row.call() instanceof CallState.BackingOff pause ? CommitObject.instant(pause.until()) : null,
+                open == null ? 0 : open.number(),
+                open == null ? 0 : open.lease(),
+                open == null ? Duration.ZERO : open.timeout(),
+                row.isUrgent(),
+                row.permit().isFree());
     }
 }

@@ -1,20 +1,24 @@
 package io.revtree.internal.workflow.ledger;
 
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallEnding;
-import io.revtree.internal.workflow.due.PendingRows;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.rollout.Sightings;
+import io.revtree.internal.workflow.state.CallState;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Ending;
-import io.revtree.ledger.LedgerProtos.Fetched;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,32 +58,32 @@ public final class AgentEdit {
      */
     public List<AgentAssignment> begin(Collection<String> paths, Function<String, Duration> fallBacks) {
         List<String> free = paths.stream()
-                .filter(path -> !row(path).hasOpen())
+                .filter(path -> !records.state(path).isRunning())
                 .limit(Math.max(
                         0, settings.limits().concurrency() - records.header().getFetched()))
                 .toList();
         Duration timeout = settings.limits().timeout().plus(TRANSIT);
-        Fetched state = Fetched.newBuilder()
-                .setCommit(RecordIds.bytes(edit.head().commit().id()))
-                .setBirth(edit.head().birth())
-                .addAllRead(settings.reads())
-                .setRefs(settings.readsReferences())
-                .setSealed(settings.isSealed())
-                .build();
-        List<AgentAssignment> begun = new ArrayList<>();
-        for (Assignment call : edit.begin(free, timeout)) {
-            Pending old = row(call.path());
-            boolean isRollback = comparison.isRollback(old);
-            Duration fallBack = isRollback || call.isRemoved() ? Duration.ZERO : fallBacks.apply(call.path());
-            Pending.Builder row = old.toBuilder();
-            row.getOpenBuilder()
-                    .setFetched(state)
-                    .setTimeoutMillis(timeout.plus(fallBack).toMillis());
-            records.putPending(call.path(), row);
-            records.header().setRated(records.header().getRated() + (PendingRows.isUrgent(old) ? 0 : 1));
-            begun.add(new AgentAssignment(call, settings, isRollback));
-        }
-        return begun;
+        var state = new CallState.Fetched(
+                RecordIds.bytes(edit.head().commit().id()),
+                edit.head().birth(),
+                settings.reads(),
+                settings.readsReferences(),
+                settings.isSealed());
+        Predicate<Assignment> isRollback = call -> comparison.rollbacks().areAllChanges(call.before());
+        List<Assignment> begun = edit.begin(
+                free,
+                call -> call.isRemoved() || isRollback.test(call)
+                        ? timeout
+                        : timeout.plus(fallBacks.apply(call.path())),
+                state);
+        records.header()
+                .setRated(records.header().getRated()
+                        + begun.stream()
+                                .filter(call -> !records.state(call.path()).isUrgent())
+                                .count());
+        return begun.stream()
+                .map(call -> new AgentAssignment(call, settings, isRollback.test(call)))
+                .toList();
     }
 
     /**
@@ -92,9 +96,9 @@ public final class AgentEdit {
     public boolean end(
             String path, long number, @Nullable Assignment call, CallEnding ending, String error, boolean isOfDevice) {
         Ending stored = Ending.valueOf(ending.name());
-        Pending row = row(path);
+        TargetState row = records.state(path);
         Result last = records.result(path);
-        boolean isOpen = row.hasOpen() && row.getOpen().getNumber() == number;
+        boolean isOpen = row.isRunning(number);
         boolean isLast = last != null && last.getNumber() == number;
         if (isOpen && call != null) {
             switch (ending) {
@@ -116,11 +120,12 @@ public final class AgentEdit {
         } else if (last != null
                 && isLast
                 && ending == CallEnding.FELL_BACK
-                && (!row.hasOpen() || edit.head().isSameFor(path, last))) {
+                && (!row.isRunning() || edit.head().isSameFor(path, last))) {
             fellBack(path, last);
+            edit.carriers().ifPresent(carriers -> carriers.fellBack(path, last.getSince()));
         } else {
             if (isOpen) {
-                records.putPending(path, edit.withoutLostCall(row));
+                records.put(edit.withoutLostCall(row));
             } else if (ending != CallEnding.UNREPORTED) {
                 doubt(path);
             }
@@ -133,51 +138,69 @@ public final class AgentEdit {
         return true;
     }
 
-    /** Turns the recorded end of a target's last call into a permanent failure. A repetition that is open may be overtaken by the way back. */
+    /** Turns the recorded end of a target's last call into a permanent failure. */
     private void fellBack(String path, Result last) {
-        Pending.Builder row = edit.uncertain(path);
-        if (row.hasOpen()) {
-            row.getOpenBuilder().setAgain(true);
-        }
         if (!last.getFailed()) {
             // The success has replaced the copy of the state to which the device has returned.
             records.replaceResult(last.toBuilder().setFailed(true).clearApplied());
-            row.setTried(last.getApplied().getState()).setCountsAsFailure(true);
         }
-        records.putPending(
-                path,
-                row.setSince(Math.min(row.getSince(), last.getSince()))
-                        .setRefusedBefore(last.getGiven() + 1)
-                        .setError(FELL_BACK)
-                        .setLastAttempt(now)
-                        .clearNextTry()
-                        .setWaits(!row.hasOpen() && edit.head().isSameFor(path, last)));
-        if (records.hasWaves()) {
-            edit.rollouts().failedAfterAll(path);
-        }
+        records.put(edit.state(path)
+                .after(new TargetEvent.Doubted(last.getSince()))
+                .after(new TargetEvent.FellBack(
+                        last.getFailed() ? null : last.getApplied().getState(),
+                        last.getGiven() + 1,
+                        edit.head().isSameFor(path, last),
+                        FELL_BACK,
+                        now)));
     }
 
     /** Notes that the agent of a target no longer has its state. An open call brings it anyway. */
     public void lost(String path) {
-        if (!row(path).hasOpen()) {
+        if (!records.state(path).isRunning()) {
             doubt(path);
         }
     }
 
-    /** Notes that a device may have any state. A backoff, a permanent failure and a hold stay. */
+    /** Notes that a device may have any state. A backoff, a permanent failure, a hold and a closed window stay in force. */
     private void doubt(String path) {
-        Pending row = records.pending(path);
-        if (row != null && !row.hasOpen()) {
-            records.putPending(path, edit.uncertain(path));
-        } else if (row != null || records.result(path) != null) {
-            edit.makeDue(path);
-            if (row == null && records.holds(now).windowOpens() == null) {
-                edit.stages().exempt(path); // it has had this very state, which needs no further wave
-            }
+        TargetState row = records.pending(path);
+        if (row == null && records.result(path) == null) {
+            return;
+        }
+        if (row == null ? records.clock(now).windowOpens() == null : row.isRunning()) {
+            edit.restore(path);
+        } else {
+            records.put(edit.state(path).after(new TargetEvent.Doubted(Long.MAX_VALUE)));
         }
     }
 
-    private Pending row(String path) {
-        return Objects.requireNonNullElse(records.pending(path), Pending.getDefaultInstance());
+    /** Returns the targets at or below a place. */
+    public List<String> targetsAt(String place) {
+        return records.targetsAt(place, "", false, Long.MAX_VALUE);
+    }
+
+    /** Notes a sign of life of a target's agent, which is new if the agent has just asked for a call. */
+    public void seen(String path, Instant time, boolean isNew) {
+        if (records.sightings().has(path) || records.result(path) != null || records.pending(path) != null) {
+            records.sightings().seen(path, CommitObject.micros(time), isNew);
+            edit.carriers()
+                    .filter(carriers -> isNew)
+                    .ifPresent(carriers -> carriers.planner().answered(path));
+        }
+    }
+
+    /** Marks the targets of silent agents as absent. */
+    public void missSilent() {
+        silent(records, now).forEach(records.sightings()::miss);
+    }
+
+    /** An agent does not ask while its program runs. Release 0.4 has recorded no sightings. */
+    static Stream<String> silent(Records records, long now) {
+        Sightings sightings = records.sightings();
+        Stream<String> unknown = sightings.table().size() < records.resultCount()
+                ? records.results().map(Records::path).filter(path -> !sightings.has(path))
+                : Stream.empty();
+        return Stream.concat(sightings.silent(now), unknown)
+                .filter(path -> !records.state(path).isRunning());
     }
 }

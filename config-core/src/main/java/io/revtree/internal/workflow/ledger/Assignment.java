@@ -20,7 +20,7 @@ import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Spelling;
-import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.store.BlobId;
@@ -51,7 +51,7 @@ public final class Assignment {
     private final Ledger ledger;
     private final CommitState state;
     private final String path;
-    private final Pending row;
+    private final TargetState row;
     private final Attempt attempt;
     private final boolean isForAgent;
     private final ByteString digest;
@@ -64,18 +64,17 @@ public final class Assignment {
     Assignment(
             Ledger ledger,
             CommitState state,
-            String path,
             @Nullable Result last,
-            Pending row,
+            TargetState row,
             Attempt attempt,
             boolean isForAgent) {
         this.ledger = ledger;
         this.state = state;
-        this.path = path;
+        this.path = row.path();
         this.attempt = attempt;
         this.isForAgent = isForAgent;
         this.row = row;
-        this.digest = row.getVacates() ? Read.ABSENT : state.digest(path);
+        this.digest = row.move().vacates() ? Read.ABSENT : state.digest(path);
         this.applied = last != null && last.hasApplied() ? last.getApplied().getState() : null;
     }
 
@@ -102,19 +101,29 @@ public final class Assignment {
 
     /** Returns the new path of a target that is removed by a move, as the program spells it; otherwise null. */
     public @Nullable String movedTo() {
-        return row.getMovedTo().isEmpty() ? null : programPath(row.getMovedTo()).toString();
+        return row.move().to().isEmpty() ? null : programPath(row.move().to()).toString();
     }
 
     /** Returns the old path of a target that is added by a move, as the program spells it; otherwise null. */
     public @Nullable String movedFrom() {
-        return isRemoved() || row.getMovedFrom().isEmpty()
+        return isRemoved() || row.move().from().isEmpty()
                 ? null
-                : programPath(row.getMovedFrom()).toString();
+                : programPath(row.move().from()).toString();
+    }
+
+    /** Returns whether no earlier call for the same state can have reached the device. */
+    public boolean mayBeAbsent() {
+        return attempt.count() == 1 || row.trouble().isAbsence();
+    }
+
+    /** Returns the state of the target when the call began. */
+    TargetState before() {
+        return row;
     }
 
     /** Returns {@link #movedTo} as it is recorded. */
     String destination() {
-        return row.getMovedTo();
+        return row.move().to();
     }
 
     /**
@@ -149,7 +158,7 @@ public final class Assignment {
 
     /** Returns the last state that was tried without success since, or null. */
     public @Nullable Message readTried(@Nullable Consumer<ByteString> revealed) {
-        return readCopy(row.getTried().isEmpty() ? null : row.getTried(), revealed);
+        return readCopy(row.device().tried().isEmpty() ? null : row.device().tried(), revealed);
     }
 
     private @Nullable Message readCopy(@Nullable ByteString copy, @Nullable Consumer<ByteString> revealed) {

@@ -3,15 +3,15 @@ package io.revtree.internal.workflow.ledger;
 import static io.revtree.internal.workflow.due.Lineage.GONE;
 
 import com.google.protobuf.ByteString;
-import io.revtree.internal.workflow.due.PendingRows;
 import io.revtree.internal.workflow.due.Records;
-import io.revtree.ledger.LedgerProtos.Pending;
-import io.revtree.ledger.LedgerProtos.PendingOrBuilder;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,53 +25,42 @@ import org.jspecify.annotations.Nullable;
 final class Handovers {
 
     private final Records records;
-    private final Function<String, Pending.Builder> newRows;
-    private final Map<String, Pending.Builder> edited = new LinkedHashMap<>();
+    private final Function<String, TargetState> newRows;
+    private final Map<String, TargetState> edited = new LinkedHashMap<>();
 
     /** @param newRows makes the record for a target that is not pending */
-    Handovers(Records records, Function<String, Pending.Builder> newRows) {
+    Handovers(Records records, Function<String, TargetState> newRows) {
         this.records = records;
         this.newRows = newRows;
     }
 
     /** Returns the removal for which a target waits; null for none. One that has failed permanently has ended. */
-    static @Nullable Pending awaited(Records records, Pending row) {
-        return row.getVacates() ? null : giver(records, row);
+    static @Nullable TargetState awaited(Records records, TargetState row) {
+        return row.move().vacates() ? null : records.giver(row);
     }
 
-    /** Returns the same, also for a target that has to vacate first. */
-    static @Nullable Pending giver(Records records, Pending row) {
-        Pending source = source(records, row);
-        return source == null || source.getWaits() ? null : source;
-    }
-
-    /** Returns a pending target, and then those that unfinished moves connect with it; none if the path is not pending. */
-    static List<Pending> connected(Records records, String path) {
-        Pending first = records.pending(path);
-        if (first == null || !PendingRows.isInvolved(first)) {
-            return first == null ? List.of() : List.of(first);
+    /** Returns a target, and then those that unfinished moves connect with it. */
+    static List<TargetState> connected(Records records, String path) {
+        TargetState first = records.state(path);
+        if (!first.isInvolved()) {
+            return List.of(first);
         }
-        Map<String, Pending> found = new LinkedHashMap<>();
-        Pending row = first;
-        while (row != null && found.putIfAbsent(row.getKey(), row) == null) {
-            row = giver(records, row);
+        Map<String, TargetState> found = new LinkedHashMap<>();
+        TargetState row = first;
+        while (row != null && found.putIfAbsent(row.path(), row) == null) {
+            row = records.giver(row);
         }
         row = taker(records, first);
-        while (row != null && found.putIfAbsent(row.getKey(), row) == null) {
+        while (row != null && found.putIfAbsent(row.path(), row) == null) {
             row = taker(records, row);
         }
         return List.copyOf(found.values());
     }
 
-    private static @Nullable Pending taker(Records records, Pending row) {
-        Pending taker = row.getMovedTo().isEmpty() ? null : records.pending(row.getMovedTo());
-        return taker != null && row.equals(giver(records, taker)) ? taker : null;
-    }
-
-    /** Returns the path that has yet to hand its device over to a target; null for none. */
-    private static @Nullable Pending source(Records records, Pending row) {
-        Pending source = row.getMovedFrom().isEmpty() ? null : records.pending(row.getMovedFrom());
-        return source != null && source.getMovedTo().equals(Records.path(row)) ? source : null;
+    private static @Nullable TargetState taker(Records records, TargetState row) {
+        TargetState taker =
+                row.move().to().isEmpty() ? null : records.pending(row.move().to());
+        return taker != null && row.equals(records.giver(taker)) ? taker : null;
     }
 
     /**
@@ -81,98 +70,64 @@ final class Handovers {
      * @param contents returns the state of a target before the moves; empty if it is unknown
      */
     List<String> record(Map<String, String> destinations, Function<String, ByteString> contents) {
-        List<Pending> underWay = records.pending()
-                .filter(row -> destinations.containsKey(row.getMovedTo()))
+        List<TargetState> underWay = records.pending()
+                .filter(row -> destinations.containsKey(row.move().to()))
                 .toList();
-        for (Pending source : underWay) {
-            String to = destinations.getOrDefault(source.getMovedTo(), GONE);
-            boolean isBack = to.equals(Records.path(source));
-            due(Records.path(source)).setVacates(!isBack).setMovedTo(isBack ? "" : to);
+        for (TargetState source : underWay) {
+            note(
+                    source.path(),
+                    new TargetEvent.MovedTo(
+                            destinations.getOrDefault(source.move().to(), GONE)));
         }
         List<Runnable> arrivals = new ArrayList<>();
         destinations.forEach((path, to) -> {
             String from = leave(path, to, contents);
             if (!from.isEmpty() && !to.equals(GONE)) {
                 Result last = holds(records, path) ? records.result(path) : null;
-                long added = last == null ? Records.added(row(path)) : last.getAdded();
-                arrivals.add(() -> arrive(due(to).setAdded(added), from, row(path)));
+                long added = last == null ? row(path).added() : last.getAdded();
+                // The commits that the device lacked at its old path have not arrived until the new path is applied.
+                arrivals.add(() -> note(
+                        to,
+                        new TargetEvent.MovedFrom(
+                                from, added, row(path).since(), row(path).sinceTime())));
             }
         });
         arrivals.forEach(Runnable::run);
-        // A stray needs the path for its removal, so a device that has come back must leave once more.
-        edited.values()
-                .forEach(row -> row.setVacates(row.getVacates() || (hasBeenCalled(row) && row.getStraysCount() > 0)));
-        edited.forEach((path, row) -> records.putPending(path, withNextStray(row)));
+        edited.values().forEach(row -> records.put(row.after(new TargetEvent.MovesNoted())));
         return List.copyOf(edited.keySet());
     }
 
     /** Lets a node leave a path. Returns the path by which the driver knows its device; empty if no device needs a handover. */
     private String leave(String path, String to, Function<String, ByteString> contents) {
-        Pending old = records.pending(path);
+        TargetState old = records.pending(path);
         if (holds(records, path)) {
-            due(path).setVacates(true).setMovedTo(to).clearMovedFrom();
+            note(path, new TargetEvent.MovedTo(to));
+            note(path, new TargetEvent.MovedOn(null));
             return path;
         }
-        if (old == null || old.getMovedFrom().isEmpty()) {
+        if (old == null || old.move().from().isEmpty()) {
             return "";
         }
-        row(path).clearMovedFrom();
-        boolean isBack = old.getMovedFrom().equals(to);
-        if (source(records, old) != null) {
-            return isBack ? "" : old.getMovedFrom();
+        boolean isSpared = records.source(old) == null;
+        note(path, new TargetEvent.MovedOn(isSpared && to.equals(GONE) ? contents.apply(path) : null));
+        if (old.move().from().equals(to)) {
+            return isSpared ? path : "";
         }
-        if (to.equals(GONE)) {
-            row(path).addStrays(contents.apply(path)); // the driver has spared the device for a move that never ends
-        }
-        return isBack ? path : old.getMovedFrom();
+        return old.move().from();
     }
 
     /** Returns whether a path holds a device, and does not vacate. */
     static boolean holds(Records records, String path) {
-        Pending row = records.pending(path);
-        return row == null ? records.result(path) != null : !row.getVacates() && hasBeenCalled(row);
+        TargetState row = records.pending(path);
+        return row == null ? records.result(path) != null : !row.move().vacates() && row.hasBeenCalled();
     }
 
-    private static boolean hasBeenCalled(PendingOrBuilder row) {
-        return row.getHasResult() || row.hasOpen() || !row.getTried().isEmpty();
+    private void note(String path, TargetEvent event) {
+        edited.put(path, row(path).after(event));
     }
 
-    /** The commits that the device lacked at its old path have not arrived until the new path is applied. */
-    private static void arrive(Pending.Builder row, String from, PendingOrBuilder left) {
-        row.setMovedFrom(from)
-                .setSince(Math.min(row.getSince(), left.getSince()))
-                .setSinceTime(Math.min(row.getSinceTime(), left.getSinceTime()));
-    }
-
-    /** Copies the part of a move that a successful call has not done to the next record of its target. */
-    static void carryOver(Assignment call, Pending old, Pending.Builder next) {
-        if (!call.isRemoved()) {
-            next.setVacates(old.getVacates()).setMovedTo(old.getMovedTo());
-        }
-        if (call.isRemoved() || old.getVacates() || old.getOpen().getAgain()) {
-            next.setMovedFrom(old.getMovedFrom()).setAdded(old.getAdded());
-        }
-        withNextStray(next.addAllStrays(old.getStraysList()));
-    }
-
-    private static Pending.Builder withNextStray(Pending.Builder row) {
-        if (row.getStraysCount() > 0 && !row.getVacates()) {
-            List<ByteString> strays = List.copyOf(row.getStraysList());
-            row.setVacates(true).setUncertain(true).setTried(strays.get(0));
-            row.clearStrays().addAllStrays(strays.subList(1, strays.size()));
-        }
-        return row;
-    }
-
-    private Pending.Builder due(String path) {
-        Pending.Builder row = row(path);
-        return row.hasOpen() ? row : PendingRows.dueAtOnce(row);
-    }
-
-    private Pending.Builder row(String path) {
-        return edited.computeIfAbsent(path, absent -> {
-            Pending old = records.pending(path);
-            return old == null ? newRows.apply(path) : old.toBuilder();
-        });
+    private TargetState row(String path) {
+        return edited.computeIfAbsent(
+                path, absent -> Objects.requireNonNullElseGet(records.pending(path), () -> newRows.apply(path)));
     }
 }

@@ -6,11 +6,11 @@ import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.PrunedRevisionException;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Lineage;
-import io.revtree.internal.workflow.due.PendingRows;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.ReadableTargets;
 import io.revtree.internal.workflow.due.Records;
@@ -20,8 +20,9 @@ import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Cursor;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.store.BlobId;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -53,8 +55,8 @@ final class HeadComparison {
     private final CommitState head;
     private final Cursor cursor;
     private final Resealer resealer;
-    private final Stages stages;
-    private final StagedRollbacks rollbacks;
+    private final Optional<Carriers> carriers;
+    private final Rollbacks rollbacks;
     private final TargetPattern pattern;
     private final Lineage lineage;
 
@@ -66,7 +68,8 @@ final class HeadComparison {
     /** The targets whose nodes are back before their removals have succeeded, or are new on a branch that was reset. */
     private final List<String> appeared = new ArrayList<>();
 
-    HeadComparison(Repository repository, Records records, CommitState head, Lineage.Merges merges) {
+    HeadComparison(
+            Repository repository, Records records, CommitState head, Lineage.Merges merges, DeadlineGuard deadlines) {
         this.repository = repository;
         this.records = records;
         this.timeline = new Timeline(repository, head);
@@ -74,8 +77,16 @@ final class HeadComparison {
         this.cursor = records.header().getCursor();
         this.continues = head.continues(cursor);
         this.resealer = new Resealer(repository, timeline);
-        this.stages = new Stages(records, head);
-        this.rollbacks = new StagedRollbacks(records, timeline, new ResealedDigests(repository, head));
+        ResealedDigests digests = new ResealedDigests(repository, head);
+        this.rollbacks = new Rollbacks(records, timeline, digests, deadlines);
+        this.carriers = records.hasWaves()
+                ? Optional.of(new Carriers(
+                        records,
+                        timeline,
+                        new Loads(records, timeline, digests, rollbacks),
+                        rollbacks,
+                        repository.now()))
+                : Optional.empty();
         this.pattern = TargetPattern.parse(records.header().getPattern());
         this.lineage = new Lineage(repository, pattern, head, merges);
     }
@@ -84,8 +95,13 @@ final class HeadComparison {
         return head;
     }
 
-    Stages stages() {
-        return stages;
+    /** Returns the link to the roll-outs, which only a reconciler with waves has. */
+    Optional<Carriers> carriers() {
+        return carriers;
+    }
+
+    Rollbacks rollbacks() {
+        return rollbacks;
     }
 
     Resealer resealer() {
@@ -119,6 +135,7 @@ final class HeadComparison {
         }
         if (!continues) {
             records.forgetSequences();
+            carriers.ifPresent(all -> all.planner().forgetCommits());
         }
         boolean keepsSchema = next.getSchema().equals(cursor.getSchema());
         Set<String> affected = keepsSchema && !isRepaired ? affected(known) : null;
@@ -133,7 +150,10 @@ final class HeadComparison {
             followMoves();
         }
         if (continues && records.pending().findAny().isPresent()) {
-            timeline.rollbackStepsAfter(cursor.getSequence()).forEach(this::hurry);
+            timeline.rollbackStepsAfter(cursor.getSequence()).forEach(this::noteRollback);
+        }
+        if (!keepsSchema && !cursor.getSchema().isEmpty()) {
+            carriers.ifPresent(all -> all.reseal(resealer, cursor));
         }
         records.header().setCursor(next);
     }
@@ -147,9 +167,7 @@ final class HeadComparison {
         if (!destinations.isEmpty()) {
             Handovers handovers = new Handovers(
                     records,
-                    path -> Pending.newBuilder()
-                            .setSince(continues ? cursor.getSequence() + 1 : 0)
-                            .setSinceTime(repository.now()));
+                    path -> TargetState.applied(path, firstUnseen(), repository.now(), TargetState.Existence.PRESENT));
             compareSome(handovers.record(destinations, path -> contentAt(cursor.getCommit(), path)));
             Stream.concat(destinations.keySet().stream(), destinations.values().stream())
                     .filter(path -> !path.equals(Lineage.GONE) && mayBeNew(records.pending(path)))
@@ -162,12 +180,13 @@ final class HeadComparison {
     }
 
     /** Returns whether a node may have been added between moves: it gets no handover, or one from a path that was left earlier. */
-    private boolean mayBeNew(@Nullable Pending row) {
-        if (row == null || row.getRemoved()) {
+    private boolean mayBeNew(@Nullable TargetState row) {
+        if (row == null || row.isRemoved()) {
             return false;
         }
-        Pending source = row.getMovedFrom().isEmpty() ? null : records.pending(row.getMovedFrom());
-        return source == null || source.getLeft() <= cursor.getSequence();
+        TargetState source =
+                row.move().from().isEmpty() ? null : records.pending(row.move().from());
+        return source == null || source.node().left() <= cursor.getSequence();
     }
 
     /** Returns the path at the head of a target of an earlier commit, or {@link Lineage#GONE}. */
@@ -197,44 +216,31 @@ final class HeadComparison {
         }
     }
 
-    /** Frees the targets from the brakes and the waves that a commit made due by rolling another one back. */
-    private void hurry(Step rollback) {
+    /** Frees the targets from the brakes that a commit made due by rolling another one back. */
+    private void noteRollback(Step rollback) {
         try {
-            List<String> changed = rollback.madeDue(records, reader -> true).stream()
-                    .filter(path -> records.pending(path) != null)
-                    .toList();
-            (records.hasWaves() ? head.readingAhead(changed, records) : changed.stream()).forEach(path -> {
-                Pending old = records.pending(path);
-                if (old != null && !old.getDrifted()) {
-                    Pending.Builder pending = old.hasOpen() ? old.toBuilder() : PendingRows.dueAtOnce(old.toBuilder());
-                    rollbacks.follow(pending, path, rollback);
-                    records.putPending(
-                            path,
-                            pending.setTakeBack(rollback.sequence())
-                                    .setCountsAsRemoval(old.getCountsAsRemoval() && !rollback.removes(path)));
-                }
-            });
+            rollback.madeDue(records, reader -> true).stream()
+                    .flatMap(path -> Stream.ofNullable(records.pending(path)))
+                    .forEach(row -> records.put(row.after(new TargetEvent.RolledBack(
+                            rollback.sequence(), row.countsAsRemoval() && rollback.removes(row.path())))));
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // The targets are due all the same.
         }
     }
 
-    /** Does the same for a target whose call has ended, for only now are its reads known. */
-    void hurry(Pending.Builder pending, String path, @Nullable ResultOrBuilder call, long firstAfter) {
+    /** Returns the last rollback since a call that has changed its input, which is known only when the call has ended; 0 for none. */
+    long rollbackSince(String path, @Nullable ResultOrBuilder call, long firstAfter) {
         try {
-            for (Step rollback : firstAfter == 0 ? List.<Step>of() : timeline.rollbackStepsAfter(firstAfter - 1)) {
-                if (rollback.changes(path, call)) {
-                    rollbacks.follow(pending.setTakeBack(rollback.sequence()), path, rollback);
-                }
-            }
+            return firstAfter == 0
+                    ? 0
+                    : timeline.rollbackStepsAfter(firstAfter - 1).stream()
+                            .filter(rollback -> rollback.changes(path, call))
+                            .mapToLong(Step::sequence)
+                            .max()
+                            .orElse(0);
         } catch (CorruptObjectException | PrunedRevisionException e) {
-            // The target is due all the same.
+            return 0; // the target is due all the same
         }
-    }
-
-    /** Returns whether rollbacks alone lead from the applied state of a target to its present one. */
-    boolean isRollback(Pending row) {
-        return row.getTakeBack() > 0 && rollbacks.areAllChanges(row);
     }
 
     /** Returns the targets that the commits since the cursor may have changed; null if the cursor cannot be read any more. */
@@ -252,13 +258,16 @@ final class HeadComparison {
     }
 
     private void compareSome(List<String> paths) {
-        head.readingAhead(paths, records).forEach(path -> compare(path, head.digest(path), records.result(path)));
+        head.readingAhead(paths, records).forEach(path -> {
+            TargetState row = compare(path, head.digest(path), records.result(path));
+            carriers.ifPresent(all -> all.compared(row));
+        });
     }
 
     /** Reads each tree from end to end, which lets it read ahead. */
     private void compareAll(boolean keepsSchema) {
         Map<String, ByteString> digests = new LinkedHashMap<>();
-        records.pending().forEach(row -> digests.put(Records.path(row), Read.ABSENT));
+        records.pending().forEach(row -> digests.put(row.path(), Read.ABSENT));
         boolean isComplete = listTargets(path -> digests.put(path, head.digest(path)));
         records.header().setIncomplete(!isComplete);
         records.results().forEach(stored -> {
@@ -282,8 +291,7 @@ final class HeadComparison {
         digests.forEach((path, digest) -> compare(path, isComplete ? digest : head.digest(path), null));
         if (!keepsSchema && !cursor.getSchema().isEmpty()) {
 
-            records.pending().forEach(row -> records.putPending(Records.path(row), resealer.sealed(row, cursor)));
-            stages.reseal(resealer, cursor, continues ? cursor.getSequence() : -1);
+            records.pending().forEach(row -> records.put(resealer.sealed(row, cursor)));
         }
     }
 
@@ -307,45 +315,37 @@ final class HeadComparison {
         }
     }
 
-    private void compare(String path, ByteString digest, @Nullable ResultOrBuilder last) {
-        boolean isSame = head.isSameFor(digest, last);
-        Pending old = records.pending(path);
-        if (old != null && !old.getMovedFrom().isEmpty() && digest.isEmpty()) {
+    private TargetState compare(String path, ByteString digest, @Nullable ResultOrBuilder last) {
+        TargetState old = records.state(path);
+        if (!old.move().from().isEmpty() && digest.isEmpty()) {
             lostArrivals.put(path, Lineage.GONE);
         }
         boolean isReset = !continues && !cursor.getCommit().isEmpty();
-        if (!digest.isEmpty() && (old == null ? last == null && isReset : old.getRemoved())) {
+        if (!digest.isEmpty() && (old.isApplied() ? last == null && isReset : old.isRemoved())) {
             appeared.add(path);
         }
-        if (isSame && (old == null || !(old.getUncertain() || PendingRows.isInvolved(old)))) {
-            records.putPending(path, null);
-            return;
-        }
-        Pending.Builder pending = old == null ? Pending.newBuilder() : old.toBuilder();
-        if (!isSame && (old == null || old.getDrifted())) {
-            dueSince(pending, path, last, continues ? cursor.getSequence() + 1 : 0);
-        }
-        if (!isSame && !pending.hasOpen()) {
-            PendingRows.dueAtOnce(pending);
-        }
-        if ((digest.isEmpty() || pending.getVacates()) && pending.getLeft() == 0) {
-            pending.setLeft(continues ? Math.max(pending.getSince(), cursor.getSequence() + 1) : 1);
-        }
-        stages.compared(pending, digest, last);
-        records.putPending(path, PendingRows.setRemoved(pending, digest.isEmpty()));
+        long lowest = old.isApplied() || old.isDrifted() ? firstUnseen() : 0;
+        TargetState next = old.after(new TargetEvent.Compared(
+                head.isSameFor(digest, last) ? null : difference(path, last, lowest, 0),
+                digest.isEmpty(),
+                firstUnseen()));
+        records.put(next);
+        return next;
+    }
+
+    private long firstUnseen() {
+        return continues ? cursor.getSequence() + 1 : 0;
     }
 
     /**
-     * Notes the first commit that a target needs a call for.
+     * Finds the first commit that a target needs a call for.
      *
-     * @param lowest the first sequence at which the target can differ from its last call; 0 if that is unknown
+     * @param lowest the first sequence at which the target can differ from its last call; 0 if that is unknown, or not needed
      */
-    void dueSince(Pending.Builder pending, String path, @Nullable ResultOrBuilder last, long lowest) {
-        if (lowest == 0) {
-            pending.setSince(0).setSinceTime(repository.now());
-        } else {
-            Timeline.Point first = timeline.firstWith(lowest, state -> !state.isSameFor(path, last));
-            pending.setSince(first.sequence()).setSinceTime(first.time());
-        }
+    TargetEvent.Difference difference(String path, @Nullable ResultOrBuilder last, long lowest, long rollback) {
+        Timeline.Point first = lowest == 0
+                ? new Timeline.Point(0, repository.now())
+                : timeline.firstWith(lowest, state -> !state.isSameFor(path, last));
+        return new TargetEvent.Difference(first.sequence(), first.time(), rollback);
     }
 }

@@ -26,10 +26,10 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.internal.workflow.rollout.Holds;
-import io.revtree.ledger.LedgerProtos.Fetched;
+import io.revtree.internal.workflow.rollout.WaveClock;
+import io.revtree.internal.workflow.state.CallState;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.store.BlobId;
 import java.time.Clock;
 import java.time.Duration;
@@ -225,7 +225,7 @@ public final class Ledger {
         repository.checkOpen();
         BranchHead fresh = refresh();
         AtomicReference<@Nullable HeadComparison> last = new AtomicReference<>();
-        AtomicReference<@Nullable Holds> holds = new AtomicReference<>();
+        AtomicReference<@Nullable WaveClock> clock = new AtomicReference<>();
         Records committed = side.commitIfExists(
                 records -> {
                     subject.checkIsOf(name, records);
@@ -235,7 +235,7 @@ public final class Ledger {
                     HeadComparison comparison = compare(records, fresh);
                     LedgerEdit edit = new LedgerEdit(this, records, comparison);
                     edits.accept(edit);
-                    holds.set(edit.holds());
+                    clock.set(edit.settled());
                     last.set(comparison);
                     return records;
                 },
@@ -243,7 +243,7 @@ public final class Ledger {
         if (committed == null) {
             throw LedgerSubject.forgotten(name);
         }
-        return new Agenda(committed, Objects.requireNonNull(last.get()).head(), Objects.requireNonNull(holds.get()));
+        return new Agenda(committed, Objects.requireNonNull(last.get()).head(), Objects.requireNonNull(clock.get()));
     }
 
     /** Returns whether an {@link #edit} would find and save nothing new since an agenda. It reads two refs, and never writes. */
@@ -252,7 +252,7 @@ public final class Ledger {
         boolean isSaved = agenda.records().header().getCursor().getCommit().equals(RecordIds.bytes(head));
         if ((savesCursor && !isSaved)
                 || agenda.records().header().getIncomplete()
-                || !agenda.holds().isValidAt(clock().instant())
+                || !agenda.clock().isValidAt(clock().instant())
                 || !refresh().commit().id().equals(head)) {
             return false;
         }
@@ -271,39 +271,34 @@ public final class Ledger {
     /** Returns the input of an agent's call once more, without its reads; null if the call is not open, or its commit is gone. */
     public @Nullable AgentAssignment readFetched(String path, long number) {
         return side.<@Nullable AgentAssignment>read(records -> {
-            Pending row = records == null ? null : records.pending(path);
-            if (records == null
-                    || row == null
-                    || !row.getOpen().hasFetched()
-                    || row.getOpen().getNumber() != number) {
+            TargetState row = records == null ? TargetState.applied(path) : records.state(path);
+            CallState.Fetched fetched =
+                    row.call() instanceof CallState.Running open && open.number() == number ? open.fetched() : null;
+            if (records == null || fetched == null) {
                 return null;
             }
-            Fetched fetched = row.getOpen().getFetched();
             CommitState state = stateOf(fetched);
-            var attempt = new Assignment.Attempt(number, row.getAttempts(), false);
+            var attempt = new Assignment.Attempt(number, row.trouble().attempts(), false);
             CallLimits limits = AgentSettings.of(records.header().getAgents()).limits();
             return state == null
                     ? null
                     : new AgentAssignment(
-                            new Assignment(this, state, path, records.result(path), row, attempt, true),
-                            new AgentSettings(fetched.getReadList(), fetched.getRefs(), fetched.getSealed(), limits),
+                            new Assignment(this, state, records.result(path), row, attempt, true),
+                            new AgentSettings(fetched.reads(), fetched.readsReferences(), fetched.isSealed(), limits),
                             false);
         });
     }
 
-    private @Nullable CommitState stateOf(Fetched fetched) {
-        BlobId id = RecordIds.id(fetched.getCommit());
+    private @Nullable CommitState stateOf(CallState.Fetched fetched) {
+        BlobId id = RecordIds.id(fetched.commit());
         CommitState known = recent.get(id);
-        if (known != null && known.birth() == fetched.getBirth()) {
+        if (known != null && known.birth() == fetched.birth()) {
             return known;
         }
         try {
             CommitObject commit = repository.commits().read(id);
             return new CommitState(
-                    repository,
-                    commit,
-                    repository.withStoredNames(commit, repository.tree(commit)),
-                    fetched.getBirth());
+                    repository, commit, repository.withStoredNames(commit, repository.tree(commit)), fetched.birth());
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return null;
         }
@@ -338,9 +333,9 @@ public final class Ledger {
         if (records.header().hasCursor() && !state.continues(records.header().getCursor())) {
             state = stateOf(refresh());
         }
-        HeadComparison comparison = new HeadComparison(repository, records, state, merges);
+        HeadComparison comparison = new HeadComparison(repository, records, state, merges, branches.deadlines());
         comparison.run(recent::get);
-        comparison.stages().follow();
+        comparison.carriers().ifPresent(Carriers::follow);
         return comparison;
     }
 

@@ -5,28 +5,33 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Lineage;
-import io.revtree.internal.workflow.due.PendingRows;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.plan.Planner;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.internal.workflow.rollout.Holds;
+import io.revtree.internal.workflow.rollout.WaveClock;
+import io.revtree.internal.workflow.state.CallState;
+import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
+import io.revtree.internal.workflow.state.Transitions;
 import io.revtree.ledger.LedgerProtos.Applied;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.OpenCall;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transaction on the records of a reconciler, whose cursor is at the head. These are all steps in the life of a target. Each of
- * them may be repeated, because a transaction whose answer was lost runs again. Not thread-safe.
+ * One transaction on the records of a reconciler, whose cursor is at the head. It turns the news of calls into the events of
+ * {@link Transitions}, and carries out their effects. Each step may be repeated, because a transaction whose answer was lost runs again.
+ * Not thread-safe.
  */
 public final class LedgerEdit {
 
@@ -56,9 +61,9 @@ public final class LedgerEdit {
     public long claim(long lease) {
         if (lease > header.getLease()) {
             header.setLease(lease).setCall(Math.max(header.getCall(), now));
-            records.roster()
-                    .rollouts()
-                    .forEach(rollout -> rollout.clearSoakSince().clearRunningSince());
+            if (records.hasWaves()) {
+                header.getStagingBuilder().getPlanBuilder().clearSoakSince().clearRunningSince();
+            }
         }
         return header.getLease();
     }
@@ -98,104 +103,78 @@ public final class LedgerEdit {
 
     /** Records the verdict of a check: its error, or null if the wave passes. */
     public void checked(Agenda.SoakedWave wave, @Nullable String error) {
-        rollouts().checked(wave, error);
+        rollouts().ifPresent(rollouts -> rollouts.checked(wave, error));
     }
 
     /** Passes, halts and begins the roll-outs for which the time has come. Only the holder of the lease does this. */
     public void advanceRollouts() {
-        if (records.hasWaves()) {
-            rollouts().advance();
-        }
-    }
-
-    /** Halts the roll-outs with too many failures. A server without the lease does this before it begins further calls of their waves. */
-    public void haltRollouts() {
-        if (records.hasWaves()) {
-            rollouts().haltFailed();
+        long lastWave = records.board().lastWave;
+        rollouts().ifPresent(RolloutEdit::advance);
+        if (records.board().lastWave != lastWave) {
+            comparison.rollbacks().dropReceipts();
         }
     }
 
     /** Records that calls begin for those of some targets that are still due, and that no pause and no roll-out holds. */
     public List<Assignment> begin(List<String> paths, Duration timeout) {
+        return begin(paths, call -> timeout, null);
+    }
+
+    List<Assignment> begin(
+            List<String> paths, Function<Assignment, Duration> timeouts, CallState.@Nullable Fetched fetched) {
         if (paths.isEmpty()) {
             return List.of();
         }
         head.readAhead(paths, records);
-        if (records.hasWaves()) {
-            closeLostCalls(paths);
+        // The permit of a lost call may be for a state that the head no longer has.
+        List<TargetState> lost = paths.stream()
+                .map(records::state)
+                .filter(row -> records.hasWaves() && row.isRunning())
+                .toList();
+        if (!lost.isEmpty()) {
+            lost.forEach(row -> records.put(withoutLostCall(row)));
+            advanceRollouts();
         }
-        Holds holds = holds();
+        WaveClock clock = settled();
         List<Assignment> begun = new ArrayList<>();
         for (String path : paths) {
-            Pending pending = records.pending(path);
-            if (pending != null
-                    && !pending.getWaits()
-                    && !records.isPaused(pending)
-                    && holds.of(pending) == null
-                    && Handovers.awaited(records, pending) == null) {
-                begun.add(begin(path, pending, timeout));
+            TargetState row = records.pending(path);
+            if (row != null
+                    && !row.waits()
+                    && !records.isPaused(row)
+                    && !records.isHeld(row, clock)
+                    && Handovers.awaited(records, row) == null) {
+                begun.add(begin(withoutLostCall(row), timeouts, fetched));
             }
         }
         return begun;
     }
 
-    /** The stage of a target stands still during its call, so it may allow a state that the head no longer has. */
-    private void closeLostCalls(List<String> paths) {
-        List<Pending> lost = paths.stream()
-                .flatMap(path -> Stream.ofNullable(records.pending(path)))
-                .filter(Pending::hasOpen)
-                .toList();
-        if (!lost.isEmpty()) {
-            lost.forEach(row -> records.putPending(Records.path(row), withoutLostCall(row)));
-            advanceRollouts();
-        }
-    }
-
-    Pending.Builder withoutLostCall(Pending old) {
-        return withTried(
-                old.toBuilder().clearOpen(), comparison.contentAt(old.getOpen().getCommit(), Records.path(old)));
-    }
-
-    private Assignment begin(String path, Pending old, Duration timeout) {
+    private Assignment begin(
+            TargetState old, Function<Assignment, Duration> timeouts, CallState.@Nullable Fetched fetched) {
+        String path = old.path();
         long number = header.getCall() + 1;
         header.setCall(number).setUncollected(header.getUncollected() + 1);
-        Pending.Builder pending = withoutLostCall(old);
         Result last = records.result(path);
         boolean isCertain = last != null
-                && !old.getUncertain()
+                && !old.device().isUncertain()
                 && !last.getApplied().getIsConverted()
                 && isWhole(path, last.getApplied().getState());
-        var attempt = new Assignment.Attempt(number, old.getAttempts() + 1, isCertain);
-        Assignment call = new Assignment(ledger, head, path, last, pending.build(), attempt, records.hasAgents());
-        if (last == null && !call.isRemoved()) {
-            records.beginAddition(old);
-        }
-        if (old.getWipes() && !wipes(call)) {
-            repeatAdditions(old); // the removal is given up
-        }
-        stages().begun(pending, call);
-        OpenCall.Builder open = OpenCall.newBuilder()
-                .setNumber(number)
-                .setLease(header.getLease())
-                .setTimeoutMillis(timeout.toMillis())
-                .setCommit(
-                        call.isRemoved()
-                                ? ByteString.EMPTY
-                                : RecordIds.bytes(head.commit().id()));
-        records.putPending(
-                path,
-                pending.setOpen(open)
-                        .setWipes(wipes(call))
-                        .setUncertain(true)
-                        .setAttempts(attempt.count())
-                        .clearNextTry()
-                        .clearAbsent()
-                        .clearCountsAsRemoval());
-        // The addition has not waited for a removal that failed permanently.
-        if (!old.getMovedTo().isEmpty() && repeat(old.getMovedTo())) {
-            records.putPending(old.getMovedTo(), uncertain(old.getMovedTo()).setMovedFrom(path));
-        }
+        var attempt = new Assignment.Attempt(number, old.trouble().attempts() + 1, isCertain);
+        Assignment call = new Assignment(ledger, head, last, old, attempt, records.hasAgents());
+        ByteString commit = call.isRemoved()
+                ? ByteString.EMPTY
+                : RecordIds.bytes(head.commit().id());
+        var running = new CallState.Running(number, header.getLease(), timeouts.apply(call), commit, fetched, false);
+        apply(old, new TargetEvent.Began(running, call.isRemoved(), wipes(call)), () -> {});
+        carriers().ifPresent(carriers -> carriers.began(old));
         return call;
+    }
+
+    TargetState withoutLostCall(TargetState old) {
+        return old.call() instanceof CallState.Running open
+                ? old.after(new TargetEvent.Lost(comparison.contentAt(open.commit(), old.path()), true))
+                : old;
     }
 
     /** Returns whether a driver gets all of an applied state. The device still has the values that a migration has dropped from it. */
@@ -203,17 +182,47 @@ public final class LedgerEdit {
         return head.converted(path, applied).size() == applied.size();
     }
 
+    /** Stores the state after an event, and carries out its effects. */
+    private void apply(TargetState old, TargetEvent event, Runnable recordResult) {
+        Transitions.Transition next = Transitions.next(old, event);
+        String destination = old.move().to();
+        for (Transitions.Effect effect : next.effects()) {
+            switch (effect) {
+                case RECORD_RESULT -> recordResult.run();
+                case NOTE_ADDITION -> records.beginAddition(old);
+                case REPEAT_ADDITIONS -> {
+                    if (old.node().left() > 0) {
+                        records.addedSince(old.node().left()).forEach(this::repeat);
+                    }
+                }
+                case REPEAT_DESTINATION -> repeat(destination);
+                case RECALL_DESTINATION -> {
+                    if (repeat(destination)) {
+                        TargetState due = records.state(destination);
+                        records.put(due.after(new TargetEvent.MovedFrom(
+                                old.path(), due.node().added(), due.since(), due.sinceTime())));
+                    }
+                }
+            }
+        }
+        records.put(next.state());
+    }
+
     /** Makes a target due whose device a call for another path may have changed; returns false if it has had no call to repeat. */
     private boolean repeat(String path) {
         boolean repeats = head.has(path) && Handovers.holds(records, path);
         if (repeats) {
-            boolean wasApplied = records.pending(path) == null;
-            makeDue(path);
-            if (wasApplied) {
-                stages().exempt(path); // a wiped device must not wait for a wave to get its state back
-            }
+            restore(path);
         }
         return repeats;
+    }
+
+    /** Makes a target due whose device has lost its state. If it was applied, it needs no wave to get that state back. */
+    void restore(String path) {
+        TargetState old = state(path);
+        TargetState due = old.after(new TargetEvent.Retried());
+        records.put(
+                records.hasWaves() && old.isApplied() ? due.after(new TargetEvent.Permitted(Permit.REPEATED)) : due);
     }
 
     /** The device of an agent belongs to one path, so no other target can share it. */
@@ -221,96 +230,56 @@ public final class LedgerEdit {
         return !records.hasAgents() && call.isRemoved() && call.destination().isEmpty();
     }
 
-    /** Repeats the additions that may have overtaken a removal, and be of the device that it has wiped. */
-    private void repeatAdditions(Pending removal) {
-        if (removal.getLeft() > 0) {
-            records.addedSince(removal.getLeft()).forEach(this::repeat);
-        }
+    private TargetEvent.Lost loss(TargetState old, Assignment call) {
+        ByteString state = hasOtherSchema(call)
+                ? comparison
+                        .resealer()
+                        .sealed(call.path(), call.content(), call.state().era())
+                : call.content();
+        return new TargetEvent.Lost(
+                state, records.hasBegunAdditionSince(old.node().left()));
     }
 
-    private static Pending.Builder withTried(Pending.Builder pending, ByteString state) {
-        return state.isEmpty() ? pending : pending.setTried(state);
-    }
-
-    private Pending.Builder endedInDoubt(Pending.Builder pending, Assignment call) {
-        ByteString state = call.content();
-        boolean isOvertaken = records.hasBegunAdditionSince(pending.getLeft());
-        return withTried(
-                pending.clearOpen().setWipes(pending.getWipes() && isOvertaken),
-                hasOtherSchema(call)
-                        ? comparison
-                                .resealer()
-                                .sealed(call.path(), state, call.state().era())
-                        : state);
+    /** @param lowest see {@link HeadComparison#difference} */
+    private TargetEvent.Ending ending(Assignment call, Result.@Nullable Builder result, boolean isSame, long lowest) {
+        return new TargetEvent.Ending(
+                call.isRemoved(),
+                wipes(call),
+                call.destination(),
+                firstAfter(call),
+                isSame
+                        ? null
+                        : comparison.difference(
+                                call.path(),
+                                result,
+                                lowest,
+                                comparison.rollbackSince(call.path(), result, firstAfter(call))));
     }
 
     /** Records a success for the state that the call was given. The target stays due if the head has another one. */
     public void succeeded(Assignment call) {
-        Pending old = openFor(call);
+        TargetState old = openFor(call);
         if (old == null) {
             return;
         }
         String path = call.path();
-        boolean isMove = !call.destination().isEmpty();
-        if (call.isRemoved()
-                && (old.getOpen().getAgain() || (isMove && old.getMovedTo().isEmpty()))) {
-            // The path keeps its device and its states: for a retry, or because the move that spared the device is off.
-            records.putPending(path, PendingRows.dueAtOnce(old.toBuilder().clearOpen()));
-            return;
-        }
-        if (wipes(call)) {
-            repeatAdditions(old);
-        }
-        if (call.isRemoved() && !old.getMovedTo().isEmpty()) {
-            repeat(old.getMovedTo()); // a node that has moved on has waited only for its last path
-        }
-        settle(call, old);
-    }
-
-    private void settle(Assignment call, Pending old) {
-        String path = call.path();
-        Result.Builder result = null;
-        if (!call.isRemoved()) {
-            result = digests(call)
-                    .setApplied(Applied.newBuilder()
-                            .setState(call.content())
-                            .setCommit(RecordIds.bytes(call.state().commit().id()))
-                            .setTime(now));
-        }
+        Result.Builder result = call.isRemoved()
+                ? null
+                : digests(call)
+                        .setApplied(Applied.newBuilder()
+                                .setState(call.content())
+                                .setCommit(RecordIds.bytes(call.state().commit().id()))
+                                .setTime(now));
         boolean isSame = head.isSameFor(path, result);
         if (result != null && hasOtherSchema(call)) {
             comparison.resealer().rewriteCopy(path, result, call.state().era());
             comparison.resealer().sealCopy(path, result, isSame);
         }
-        records.putResult(path, result, firstAfter(call));
-
-        Pending.Builder pending =
-                Pending.newBuilder().setRemoved(old.getRemoved()).setCountsAsRemoval(old.getCountsAsRemoval());
-        Handovers.carryOver(call, old, pending);
-        pending.setLeft(pending.getRemoved() || pending.getVacates() ? old.getLeft() : 0);
-        boolean isHalfDone = call.isRemoved() && old.getVacates();
-        boolean repeats = old.getOpen().getAgain();
-        if (repeats || isHalfDone || old.getTakeBack() >= firstAfter(call)) {
-            pending.setTakeBack(old.getTakeBack());
-        }
-        if (isHalfDone ? !isSame || PendingRows.isInvolved(pending) : repeats && isSame) {
-            stages().repeats(pending, old.getStage(), call.path());
-        } else {
-            stages().succeeded(pending, old.getStage(), path);
-        }
-        if (!isSame) {
-            comparison.hurry(pending, path, result, firstAfter(call));
-        }
-        if (repeats) {
-            pending.setUncertain(true);
-        }
-        if (repeats || isHalfDone || (isSame && PendingRows.isInvolved(pending))) {
-            pending.setSince(old.getSince()).setSinceTime(old.getSinceTime());
-        } else if (!isSame) {
-            comparison.dueSince(pending, path, result, firstAfter(call));
-        }
-        records.putPending(
-                path, isSame && !pending.getUncertain() && !PendingRows.isInvolved(pending) ? null : pending);
+        apply(
+                old,
+                new TargetEvent.Succeeded(ending(call, result, isSame, firstAfter(call))),
+                () -> records.putResult(path, result, firstAfter(call)));
+        carriers().ifPresent(carriers -> carriers.ended(path, Planner::applied));
     }
 
     /**
@@ -320,57 +289,63 @@ public final class LedgerEdit {
      * @param isOfDevice false for an outage or damage of the store, which must not engage the brake
      */
     public void failed(Assignment call, String error, @Nullable Duration backoff, boolean isOfDevice) {
-        Pending old = openFor(call);
+        TargetState old = openFor(call);
         if (old == null) {
             return;
         }
+        String path = call.path();
         Result.Builder result = digests(call).setFailed(true);
-        Result last = records.result(call.path());
+        Result last = records.result(path);
         if (last != null && last.hasApplied()) {
             result.setApplied(last.getApplied().toBuilder().clearReads().addAllReads(Records.appliedReads(last)));
         }
-        Pending.Builder pending = endedInDoubt(withError(old, call, error), call);
-        pending.setCountsAsFailure(isOfDevice ? pending.getCountsAsFailure() : old.getCountsAsFailure());
-        if (backoff == null) {
-            pending.setRefusedBefore(firstAfter(call));
+        boolean isSame = head.isSameFor(old.move().vacates() ? Read.ABSENT : head.digest(path), result);
+        var failure = new TargetEvent.Failed(
+                ending(call, result, isSame, 0),
+                loss(old, call),
+                recordable(call, error),
+                now,
+                backoff == null ? 0 : after(backoff),
+                isOfDevice);
+        apply(old, failure, () -> records.putResult(path, result, firstAfter(call)));
+        carriers().ifPresent(carriers -> carriers.ended(path, backoff == null ? Planner::refused : Planner::lacks));
+    }
+
+    /** Records that a call has not reached its device. The call must be one that {@link Assignment#mayBeAbsent}. */
+    public void unreached(Assignment call, String error, Duration backoff) {
+        TargetState old = openFor(call);
+        String path = call.path();
+        if (old != null) {
+            records.put(old.after(new TargetEvent.Unreached(
+                    call.before().device(),
+                    head.isSameFor(path, records.result(path)),
+                    recordable(call, error),
+                    after(backoff))));
+            carriers().ifPresent(carriers -> carriers.planner().unreached(path));
         }
-        records.putResult(call.path(), result, firstAfter(call));
-        stages().repeats(pending, old.getStage(), call.path());
-        if (old.getOpen().getAgain()
-                || !head.isSameFor(old.getVacates() ? Read.ABSENT : head.digest(call.path()), result)
-                || !call.destination().equals(old.getMovedTo())
-                || (old.getTakeBack() > 0 && old.getTakeBack() >= firstAfter(call))) {
-            comparison.hurry(pending, call.path(), result, firstAfter(call));
-            PendingRows.dueAtOnce(pending);
-        } else if (backoff == null) {
-            if (pending.getWipes()) {
-                repeatAdditions(old);
-            }
-            pending.setWaits(true).clearWipes();
-        } else {
-            pending.setNextTry(now + TimeUnit.MICROSECONDS.convert(backoff));
-        }
-        records.putPending(call.path(), pending);
+    }
+
+    private long after(Duration backoff) {
+        return now + TimeUnit.MICROSECONDS.convert(backoff);
     }
 
     /** Records the error of a call that is past its time-out, and has not ended. */
     public void overdue(Assignment call, String error) {
-        Pending old = openFor(call);
+        TargetState old = openFor(call);
         if (old != null) {
-            records.putPending(call.path(), withError(old, call, error));
+            records.put(old.after(new TargetEvent.Overdue(recordable(call, error), now)));
         }
     }
 
     /** Makes the target of a call due again whose result does not count: it may have overwritten what a later call applied. */
     public void abandoned(Assignment call) {
-        Pending.Builder pending = uncertain(call.path());
+        TargetState row = state(call.path());
         if (openFor(call) != null) {
-            endedInDoubt(pending, call);
+            row = row.after(loss(row, call));
         } else if (repeatsAtNewPath(call) && !head.has(call.path())) {
             return; // a further removal would wipe the device
         }
-        records.putPending(call.path(), pending.setSince(Math.min(pending.getSince(), firstAfter(call))));
-        makeDue(call.path());
+        records.put(row.after(new TargetEvent.Doubted(firstAfter(call))).after(new TargetEvent.Retried()));
     }
 
     /** Makes the present path of a late call's device due; returns false if the device has not moved. */
@@ -392,9 +367,8 @@ public final class LedgerEdit {
                 .map(row -> new Assignment(
                         ledger,
                         head,
-                        Records.path(row),
                         row,
-                        Pending.getDefaultInstance(),
+                        TargetState.applied(Records.path(row)),
                         new Assignment.Attempt(0, 0, false),
                         false))
                 .toList();
@@ -410,13 +384,12 @@ public final class LedgerEdit {
         if (!isObservable(path) || records.result(path) == null) {
             return;
         }
-        if (drift == null) {
-            records.putPending(path, null);
-        } else if (repairs) {
+        // A repair would hide from its wave that a value does not last.
+        if (drift != null && repairs && records.carrier(path) == null) {
             makeDue(path);
         } else {
-            records.putPending(
-                    path, uncertain(path).setWaits(true).setDrifted(true).setError(recordable(observation, drift)));
+            records.put(
+                    state(path).after(new TargetEvent.Observed(drift == null ? null : recordable(observation, drift))));
         }
     }
 
@@ -433,11 +406,14 @@ public final class LedgerEdit {
 
     /** Makes a target due at once, whatever the tree does next and however its open call ends. */
     void makeDue(String path) {
-        Pending.Builder pending = PendingRows.dueAtOnce(uncertain(path));
-        if (pending.hasOpen()) {
-            pending.getOpenBuilder().setAgain(true);
-        }
-        records.putPending(path, pending);
+        records.put(state(path).after(new TargetEvent.Retried()));
+    }
+
+    /** Forgets a removed target without its call. */
+    void giveUp(TargetState row) {
+        records.putResult(row.path(), null, 0);
+        records.put(row.after(new TargetEvent.GivenUp()));
+        carriers().ifPresent(carriers -> carriers.planner().free(row.path()));
     }
 
     /** Returns the steps for a reconciler that the servers run. */
@@ -445,20 +421,18 @@ public final class LedgerEdit {
         return new AgentEdit(this, comparison, now);
     }
 
-    Stages stages() {
-        return comparison.stages();
+    Optional<Carriers> carriers() {
+        return comparison.carriers();
     }
 
-    /** Returns the holds after the edits so far. */
-    Holds holds() {
-        stages().follow();
-        return records.holds(now);
+    /** Brings the permits up to date with the edits so far, and returns the clock by which they hold. */
+    WaveClock settled() {
+        carriers().ifPresent(Carriers::follow);
+        return records.clock(now);
     }
 
-    /** Returns the roll-outs after the edits so far. */
-    RolloutEdit rollouts() {
-        stages().follow();
-        return new RolloutEdit(records, comparison, now);
+    Optional<RolloutEdit> rollouts() {
+        return carriers().map(carriers -> new RolloutEdit(records, carriers, now));
     }
 
     Records records() {
@@ -469,40 +443,31 @@ public final class LedgerEdit {
         return head;
     }
 
-    Pending.Builder uncertain(String path) {
-        Pending old = records.pending(path);
-        Pending.Builder pending = old != null
-                ? old.toBuilder()
-                : Pending.newBuilder()
-                        .setSince(head.commit().sequence())
-                        .setSinceTime(now)
-                        .setRemoved(head.digest(path).isEmpty());
-        return pending.setUncertain(true);
+    /** Returns the state of a target. An applied one becomes due at the head. */
+    TargetState state(String path) {
+        TargetState row = records.pending(path);
+        return row != null
+                ? row
+                : TargetState.applied(
+                        path,
+                        head.commit().sequence(),
+                        now,
+                        head.digest(path).isEmpty() ? TargetState.Existence.REMOVED : TargetState.Existence.PRESENT);
     }
 
     private boolean isObservable(String path) {
-        Pending pending = records.pending(path);
-        return pending == null || pending.getDrifted();
+        TargetState row = records.pending(path);
+        return row == null || row.isDrifted();
     }
 
     /** Returns the target of a call; null if the call is recorded already, or a later one has begun. */
-    private @Nullable Pending openFor(Assignment call) {
-        Pending pending = records.pending(call.path());
-        return pending != null
-                        && pending.getOpen().getNumber() == call.attempt().number()
-                ? pending
-                : null;
+    private @Nullable TargetState openFor(Assignment call) {
+        TargetState row = records.state(call.path());
+        return row.isRunning(call.attempt().number()) ? row : null;
     }
 
     private String recordable(Assignment call, String text) {
         return comparison.resealer().error(text, call.state().commit().schema());
-    }
-
-    private Pending.Builder withError(Pending old, Assignment call, String error) {
-        return old.toBuilder()
-                .setError(recordable(call, error))
-                .setLastAttempt(now)
-                .setCountsAsFailure(old.getCountsAsFailure() || old.getError().isEmpty());
     }
 
     private Result.Builder digests(Assignment call) {

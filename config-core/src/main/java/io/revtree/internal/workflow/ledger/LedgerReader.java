@@ -125,13 +125,13 @@ final class LedgerReader {
                 records.markAsCopy(repository.now());
             }
             CommitState state = of.compare(records, head).head();
-            LedgerReport report = new LedgerReport(name, records, records.holds(repository.now()), state, null);
+            LedgerReport report = new LedgerReport(name, records, records.clock(repository.now()), state, null);
             known = new Known(records.storedId(), state.commit().id(), isCopy, report);
             return report;
         } catch (CorruptObjectException e) {
             throw e;
         } catch (ConfigException e) {
-            return new LedgerReport(name, records, records.holds(repository.now()), null, e.getMessage());
+            return new LedgerReport(name, records, records.clock(repository.now()), null, e.getMessage());
         }
     }
 }

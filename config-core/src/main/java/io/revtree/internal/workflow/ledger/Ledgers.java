@@ -36,15 +36,18 @@ import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.internal.workflow.report.LedgerReport;
 import io.revtree.internal.workflow.report.MigrationCheck;
 import io.revtree.internal.workflow.report.Progress;
 import io.revtree.internal.workflow.report.ReachedTargets;
 import io.revtree.internal.workflow.report.RolloutConditions;
+import io.revtree.internal.workflow.report.RolloutReport;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.status.Arrival;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
@@ -58,10 +61,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -198,8 +203,7 @@ public final class Ledgers implements Reconcilers, Workflow {
                             tree.hash().in(types, branch.head().tree()),
                             head.birth()));
             long now = repository.now();
-            new RolloutConditions(name, records, records.holds(now))
-                    .admitDeadline(change, within, CommitObject.instant(now));
+            new RolloutConditions(name, records).admitDeadline(change, within, CommitObject.instant(now));
             return true;
         });
     }
@@ -287,7 +291,7 @@ public final class Ledgers implements Reconcilers, Workflow {
     private void follow(Predicate<String> isFollowed, String name) {
         try {
             Ledger ledger = reader(name).ledger();
-            if (isFollowed.test(ledger.branch())) {
+            if (isFollowed.test(ledger.branch()) && !hasEarlierWaves(name)) {
                 Agenda unused = ledger.edit(true, edit -> {});
             }
         } catch (ConfigException e) {
@@ -312,6 +316,13 @@ public final class Ledgers implements Reconcilers, Workflow {
             }
         }
         return all;
+    }
+
+    @Override
+    public List<String> halted() {
+        return names().stream()
+                .filter(name -> reader(name).side().read(stored -> stored != null && RolloutReport.mayBeHalted(stored)))
+                .toList();
     }
 
     @Override
@@ -402,13 +413,13 @@ public final class Ledgers implements Reconcilers, Workflow {
     @Override
     public long retry(String name, String path) {
         AtomicLong count = new AtomicLong();
-        Agenda unused = toEdit(name).edit(false, edit -> {
+        Agenda unused = toCompare(name).edit(false, edit -> {
             String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
             List<String> targets = targets(edit).targetsAt(edit.records(), place, "", false, Long.MAX_VALUE);
             if (targets.isEmpty()) {
                 throw LedgerReport.notATarget(name, edit.records(), place);
             }
-            targets.forEach(edit::makeDue);
+            retry(edit, targets);
             count.set(targets.size());
         });
         return count.get();
@@ -417,14 +428,56 @@ public final class Ledgers implements Reconcilers, Workflow {
     @Override
     public long retryAll(String name) {
         AtomicLong count = new AtomicLong();
-        Agenda unused = toEdit(name).edit(false, edit -> {
+        Agenda unused = toCompare(name).edit(false, edit -> {
             VisibleTargets own = targets(edit);
-            List<Pending> failed = edit.records()
-                    .pending()
-                    .filter(row -> !row.getError().isEmpty() && own.has(Records.path(row)))
+            Records records = edit.records();
+            Stream<String> halted = Stream.concat(
+                    records.board().staged().stream()
+                            .filter(carrier -> carrier.isSuspect() && !carrier.isMember())
+                            .map(Carrier::path),
+                    records.board().halts.values().stream()
+                            .filter(halt -> !halt.isStop())
+                            .flatMap(halt -> halt.targets().stream()));
+            List<String> failed = Stream.concat(
+                            records.pending()
+                                    .filter(row -> !row.trouble().error().isEmpty())
+                                    .map(TargetState::path),
+                            halted)
+                    .distinct()
+                    .filter(own::has)
                     .toList();
-            failed.stream().map(Records::path).forEach(edit::makeDue);
+            retry(edit, failed);
             count.set(failed.size());
+        });
+        return count.get();
+    }
+
+    private static void retry(LedgerEdit edit, List<String> targets) {
+        edit.carriers().ifPresent(carriers -> carriers.planner().retry(Set.copyOf(targets)::contains));
+        // A halt may name a target that is gone, and a further removal could wipe a device that has moved.
+        targets.stream()
+                .filter(path ->
+                        edit.records().pending(path) != null || edit.records().result(path) != null)
+                .forEach(edit::makeDue);
+    }
+
+    @Override
+    public long giveUp(String name, String path) {
+        AtomicLong count = new AtomicLong();
+        Agenda unused = toCompare(name).edit(false, edit -> {
+            String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
+            List<TargetState> removed =
+                    targets(edit).targetsAt(edit.records(), place, "", true, Long.MAX_VALUE).stream()
+                            .map(edit.records()::state)
+                            .filter(TargetState::isRemoved)
+                            .toList();
+            if (count.accumulateAndGet(removed.size(), Math::max) == 0) {
+                throw new ReconcilerException(
+                        FaultKind.CONFLICT,
+                        "the reconciler " + name + " has no pending removal at " + place
+                                + "; remove the node first, with revtree rm");
+            }
+            removed.forEach(edit::giveUp);
         });
         return count.get();
     }
@@ -446,29 +499,25 @@ public final class Ledgers implements Reconcilers, Workflow {
             }
             // Only the pause of their own brake has told the operator about the removals.
             records.pending()
-                    .forEach(row -> records.putPending(
-                            Records.path(row),
-                            row.toBuilder()
-                                    .clearCountsAsFailure()
-                                    .setCountsAsRemoval(row.getCountsAsRemoval() && pause != Header.Pause.REMOVALS)));
+                    .forEach(row -> records.put(row.after(new TargetEvent.Resumed(pause == Header.Pause.REMOVALS))));
             records.header().clearPause().clearPausedBy();
         });
     }
 
     @Override
     public void passWave(String name, long rollout, int wave) {
-        new RolloutSteering(toEdit(name)).pass(rollout, wave);
+        new RolloutSteering(toCompare(name)).pass(rollout, wave);
     }
 
     @Override
     public void stopRollouts(String name, String author) {
         CommitInfo.checkAuthor(author);
-        new RolloutSteering(toEdit(name)).stop(author);
+        new RolloutSteering(toCompare(name)).stop(author);
     }
 
     @Override
     public FreedTargets free(String name, String path) {
-        return new RolloutSteering(toEdit(name)).free(path);
+        return new RolloutSteering(toCompare(name)).free(path);
     }
 
     @Override
@@ -533,6 +582,23 @@ public final class Ledgers implements Reconcilers, Workflow {
             ledger.register();
         }
         return ledger;
+    }
+
+    /** Does the same for an edit with a comparison, which would take the waves away from a running instance of release 0.4. */
+    private Ledger toCompare(String name) {
+        LeaseRef lease = reader(name).lease();
+        LeaseRef.Sighting seen = hasEarlierWaves(name) ? lease.read() : null;
+        if (seen != null && lease.livingHolder(seen) != null) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    "release 0.4 still runs the waves of the reconciler " + name
+                            + ", and this request would stop it; make the request with release 0.4, or upgrade the instances first");
+        }
+        return toEdit(name);
+    }
+
+    private boolean hasEarlierWaves(String name) {
+        return reader(name).side().read(stored -> stored != null && stored.hasWaves() && !stored.hasPlan());
     }
 
     ReconcilerException unknown(String name) {

@@ -6,62 +6,76 @@ import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.due.WaveField;
+import io.revtree.internal.workflow.plan.WaveSizes;
+import io.revtree.internal.workflow.report.RolloutReport;
 import io.revtree.internal.workflow.rollout.CallWindow;
-import io.revtree.internal.workflow.rollout.RolloutReport;
-import io.revtree.internal.workflow.rollout.WaveSizes;
 import io.revtree.ledger.LedgerProtos.Policy;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The options for roll-outs that one instance was given. Each method throws {@link IllegalArgumentException} for a bad value. Immutable. */
 public final class RolloutPolicy {
 
     /** The options of an instance that follows the stored policy. */
     public static final RolloutPolicy STORED =
-            new RolloutPolicy(Policy.newBuilder().setWaveTimeout(TimeUnit.MINUTES.toMicros(10)));
+            new RolloutPolicy(Policy.newBuilder().setWaveTimeout(TimeUnit.MINUTES.toMicros(10)), false);
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler");
 
     private static final String NONE = "none";
 
     private final Policy policy;
+    private final boolean excusesAbsent;
 
-    private RolloutPolicy(Policy.Builder policy) {
+    private RolloutPolicy(Policy.Builder policy, boolean excusesAbsent) {
         this.policy = policy.build();
+        this.excusesAbsent = excusesAbsent;
+    }
+
+    private RolloutPolicy with(Policy.Builder other) {
+        return new RolloutPolicy(other, excusesAbsent);
+    }
+
+    public RolloutPolicy excusingAbsent(boolean excuses) {
+        return new RolloutPolicy(policy.toBuilder(), excuses);
     }
 
     public RolloutPolicy withWaves(String sizes) {
         if (sizes.strip().equalsIgnoreCase(NONE)) {
-            return new RolloutPolicy(policy.toBuilder().setWaves(NONE));
+            return with(policy.toBuilder().setWaves(NONE));
         }
         var unused = new WaveSizes(sizes);
-        return new RolloutPolicy(policy.toBuilder().setWaves(sizes.replaceAll("\\s", "")));
+        return with(policy.toBuilder().setWaves(sizes.replaceAll("\\s", "")));
     }
 
     public RolloutPolicy withWaveBy(String field) {
-        return new RolloutPolicy(policy.toBuilder().setWaveBy(filled("the field", field)));
+        return with(policy.toBuilder().setWaveBy(filled("the field", field)));
     }
 
     public RolloutPolicy withSoak(Duration time) {
-        return new RolloutPolicy(policy.toBuilder().setSoak(TimeUnit.MICROSECONDS.convert(time)));
+        return with(policy.toBuilder().setSoak(TimeUnit.MICROSECONDS.convert(time)));
     }
 
     public RolloutPolicy withCheck() {
-        return new RolloutPolicy(policy.toBuilder().setHasCheck(true));
+        return with(policy.toBuilder().setHasCheck(true));
     }
 
     public RolloutPolicy withTolerance(long targets) {
         if (targets < 0) {
             throw new IllegalArgumentException("the number of tolerated targets is at least 0, not " + targets);
         }
-        return new RolloutPolicy(policy.toBuilder().setTolerate(targets));
+        return with(policy.toBuilder().setTolerate(targets));
     }
 
     public RolloutPolicy withWaveTimeout(Duration time) {
-        return new RolloutPolicy(policy.toBuilder().setWaveTimeout(TimeUnit.MICROSECONDS.convert(time)));
+        return with(policy.toBuilder().setWaveTimeout(TimeUnit.MICROSECONDS.convert(time)));
     }
 
     public RolloutPolicy withWindow(String text) {
         var unused = CallWindow.parse(text);
-        return new RolloutPolicy(policy.toBuilder().setWindow(filled("the window", text)));
+        return with(policy.toBuilder().setWindow(filled("the window", text)));
     }
 
     /** An unset variable of a script must not switch a safeguard off. */
@@ -78,7 +92,11 @@ public final class RolloutPolicy {
             throw new IllegalArgumentException(
                     "the options of a roll-out need waves; give their sizes too, such as 1,10%,100%, or 100% for a single wave");
         }
-        var unused = new WaveField(policy.getWaveBy(), pattern, head);
+        if (new WaveField(policy.getWaveBy(), pattern, head).losesZero()) {
+            LOG.warn(
+                    "Targets whose {} is 0 go last, not first: protobuf cannot tell 0 from unset in that field. Count from 1, or make it optional",
+                    policy.getWaveBy());
+        }
     }
 
     private boolean hasWaves() {
@@ -92,13 +110,18 @@ public final class RolloutPolicy {
      */
     void storeIn(String name, Records records) {
         Policy stored = records.header().getStaging().getPolicy();
+        boolean followsStored = policy.getWaves().isEmpty() && records.hasWaves();
+        if (excusesAbsent != records.header().getExcusesAbsent() && (excusesAbsent || !followsStored)) {
+            records.header().setExcusesAbsent(excusesAbsent);
+            records.board().isChosen = false;
+        }
         if (!policy.getWaves().isEmpty()) {
             records.setPolicy(hasWaves() ? policy : null);
         } else if (stored.getHasCheck()) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the waves of the reconciler " + name + " need a check, and this instance has none; start it with "
-                            + RolloutReport.text(stored) + ", or remove the waves with --waves none");
+                            + RolloutReport.options(records) + ", or remove the waves with --waves none");
         }
     }
 }

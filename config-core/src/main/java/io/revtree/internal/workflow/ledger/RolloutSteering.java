@@ -10,17 +10,20 @@ import io.revtree.ReconcilerException;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;
+import io.revtree.internal.workflow.plan.Carrier;
+import io.revtree.internal.workflow.plan.Planner;
 import io.revtree.internal.workflow.report.LedgerReport;
-import io.revtree.internal.workflow.rollout.Holds;
-import io.revtree.ledger.LedgerProtos.OpenRollout;
-import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.internal.workflow.report.RolloutReport;
+import io.revtree.internal.workflow.rollout.WaveClock;
+import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.status.FreedTargets;
+import io.revtree.status.Rollout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** One request of an admin to the roll-outs of a reconciler. Its transaction may run again on a state that has its edit already. */
 final class RolloutSteering {
@@ -36,24 +39,40 @@ final class RolloutSteering {
     }
 
     void pass(long number, int wave) {
-        Agenda unused = edit(edit -> {
-            OpenRollout.Builder rollout = edit.records().roster().rollout(number);
-            if (rollout != null && rollout.getWave() + 1 == wave) {
-                edit.rollouts().pass(rollout.clearStop().setAccepted(wave));
+        Agenda unused = edit((edit, planner) -> {
+            boolean isPresent = open(edit).stream().anyMatch(each -> each.number() == number && each.wave() == wave);
+            if (isPresent && planner.skip(number)) {
+                edit.rollouts().ifPresent(RolloutEdit::openWave);
             } else if (!hasRun) {
-                throw refusal("has no roll-out " + number + " that is in wave " + wave + "; revtree rollout "
-                        + ledger.name() + " shows the open ones");
+                throw refusal(
+                        isPresent
+                                ? "has not begun wave " + wave + " of roll-out " + number + "; revtree status "
+                                        + ledger.name() + " --pending shows what its targets wait for"
+                                : "has no roll-out " + number + " that is in wave " + wave + "; revtree rollout "
+                                        + ledger.name() + " shows the open ones");
             }
         });
     }
 
+    private List<Rollout> open(LedgerEdit edit) {
+        return new RolloutReport(ledger.name(), edit.records(), edit.settled()).open();
+    }
+
     void stop(String author) {
-        Agenda unused = edit(edit -> {
-            List<OpenRollout.Builder> open = edit.records().roster().rollouts();
+        Agenda unused = edit((edit, planner) -> {
+            // The commits that wait for a first wave stop too.
+            planner.beginBatches(
+                    0,
+                    edit.records().board().staged().stream()
+                            .filter(carrier -> !carrier.isAbsent())
+                            .map(Carrier::path)
+                            .toList(),
+                    change -> true);
+            List<Rollout> open = open(edit);
             if (open.isEmpty()) {
                 throw refusal("has no open roll-out; revtree pause " + ledger.name() + " stops all calls");
             }
-            open.forEach(rollout -> rollout.setStop("stopped by " + author).clearRunningSince());
+            open.forEach(rollout -> planner.stop(rollout.number(), "stopped by " + author));
         });
     }
 
@@ -62,35 +81,36 @@ final class RolloutSteering {
             throw new InvalidPathException(path, "the path is empty; write / to free all targets");
         }
         Map<String, Long> dueSince = new HashMap<>();
-        Agenda after = edit(edit -> {
+        Agenda after = edit((edit, planner) -> {
             Records records = edit.records();
             String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
             if (place.equals("/")) {
-                exempt(edit, place, dueSince);
-                records.roster().rollouts().forEach(records.roster()::end);
+                free(edit, planner, place, dueSince);
+                List.copyOf(records.board().carriers.keySet()).forEach(planner::free);
+                planner.endHalts();
             } else if (records.targetsAt(place, "", false, 1).isEmpty()) {
                 throw LedgerReport.notATarget(ledger.name(), records, place);
             } else {
-                exempt(edit, place, dueSince);
+                free(edit, planner, place, dueSince);
             }
         });
         return withCommits(dueSince, after);
     }
 
-    private static void exempt(LedgerEdit edit, String place, Map<String, Long> dueSince) {
-        Holds holds = edit.holds();
-        for (String target : edit.records().targetsAt(place, "", true, Long.MAX_VALUE)) {
-            Pending row = Objects.requireNonNull(edit.records().pending(target));
-            // The target of an absent agent leaves its wave, so that another one proves the change.
-            boolean waits = holds.of(row) != null
-                    || (edit.records().hasAgents()
-                            && row.getStage().getRollout() > 0
-                            && !row.getStage().getCalled());
-            if (row.hasOpen() || waits || place.equals("/")) {
-                edit.stages().exempt(target); // the end of a running call or of the window must not hold it again
+    /** A canary stays in its wave, unless it has a newer state to get or its agent has not fetched the call. */
+    private static void free(LedgerEdit edit, Planner planner, String place, Map<String, Long> dueSince) {
+        Records records = edit.records();
+        WaveClock clock = edit.settled();
+        for (String target : records.targetsAt(place, "", true, Long.MAX_VALUE)) {
+            TargetState row = records.state(target);
+            boolean waits = records.isHeld(row, clock)
+                    || (!row.permit().isFree() && records.isAbsent(row))
+                    || (records.hasAgents() && row.permit() == Permit.ADMITTED);
+            if (waits || row.isRunning()) {
+                Handovers.connected(records, target).forEach(each -> planner.free(each.path()));
             }
             if (waits) {
-                dueSince.put(target, row.getSince());
+                dueSince.put(target, row.since());
             }
         }
     }
@@ -118,12 +138,13 @@ final class RolloutSteering {
         return new FreedTargets(dueSince.size(), List.copyOf(commits), next < oldest);
     }
 
-    private Agenda edit(Consumer<LedgerEdit> edits) {
+    private Agenda edit(BiConsumer<LedgerEdit, Planner> edits) {
         return ledger.edit(false, edit -> {
-            if (!edit.records().hasWaves()) {
-                throw refusal("has no waves; start it with --waves");
-            }
-            edits.accept(edit);
+            edits.accept(
+                    edit,
+                    edit.carriers()
+                            .orElseThrow(() -> refusal("has no waves; start it with --waves"))
+                            .planner());
             hasRun = true;
         });
     }

@@ -7,11 +7,10 @@ import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.OpenRollout;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -39,12 +38,13 @@ final class UnseenFields {
         String type =
                 ResolvedPath.of(root, ConfigPath.parse(call.path())).type().fullName();
         Result last = Objects.requireNonNullElse(records.result(call.path()), Result.getDefaultInstance());
-        Pending row = Objects.requireNonNullElse(records.pending(call.path()), Pending.getDefaultInstance());
+        TargetState row = records.state(call.path());
 
         // Earlier states count too: the driver cannot clear a value that a newer one has brought to the device.
         Set<String> unseen = new TreeSet<>(last.getUnseenList());
         unseen.retainAll(unknown.all());
-        for (ByteString state : List.of(call.content(), last.getApplied().getState(), row.getTried())) {
+        for (ByteString state : List.of(
+                call.content(), last.getApplied().getState(), row.device().tried())) {
             unseen.addAll(unknown.in(type, state));
         }
         // The records have no earlier state of a node that was read, so its type has to tell.
@@ -76,20 +76,17 @@ final class UnseenFields {
         if (unknown.containsAll(header.getUnseenList())) {
             return;
         }
-        Set<OpenRollout.Builder> unproved = new LinkedHashSet<>();
+        // A canary that never got a value says nothing about it.
+        edit.carriers().ifPresent(carriers -> carriers.planner().restart());
         records.results()
                 .filter(last -> !unknown.containsAll(last.getUnseenList()))
                 .forEach(last -> {
                     String path = Records.path(last);
-                    Pending.Builder pending = edit.uncertain(path);
-                    records.putPending(path, pending.setSince(Math.min(pending.getSince(), last.getSince())));
-                    edit.makeDue(path);
-                    records.roster().rollouts().stream()
-                            .filter(rollout -> records.roster().member(rollout.getNumber(), path) != null)
-                            .forEach(unproved::add);
+                    records.put(edit.state(path)
+                            .after(new TargetEvent.Doubted(last.getSince()))
+                            .after(new TargetEvent.Retried()));
+                    edit.carriers().ifPresent(carriers -> carriers.forgetPassed(path));
                 });
-        // A canary that never got a value says nothing about it.
-        unproved.forEach(edit.stages()::releaseUncalled);
         List<String> left =
                 header.getUnseenList().stream().filter(unknown::contains).toList();
         header.clearUnseen().addAllUnseen(left);

@@ -8,7 +8,7 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.HashMap;
 import java.util.List;
@@ -78,8 +78,8 @@ final class CoveredTargets {
     List<String> waiting(Records records) {
         return needed.entrySet().stream()
                 .filter(target -> {
-                    Pending row = records.pending(target.getKey());
-                    long since = row == null || row.getDrifted() ? DeadlineGuard.UNDECIDED : row.getSince();
+                    TargetState row = records.pending(target.getKey());
+                    long since = row == null || row.isDrifted() ? DeadlineGuard.UNDECIDED : row.since();
                     return sequence < since && since <= target.getValue();
                 })
                 .map(Map.Entry::getKey)
@@ -91,9 +91,9 @@ final class CoveredTargets {
     Progress limit(Progress others, Records records) {
         List<String> waiting = waiting(records);
         for (String path : waiting) {
-            Pending row = records.pending(path);
-            if (row != null && row.getRefusedBefore() > Objects.requireNonNull(needed.get(path))) {
-                return new Progress(true, false, path, row.getError());
+            TargetState row = records.pending(path);
+            if (row != null && row.trouble().refusedBefore() > Objects.requireNonNull(needed.get(path))) {
+                return new Progress(true, false, path, row.trouble().error());
             }
         }
         return waiting.isEmpty() ? others : others.unapplied();

@@ -8,11 +8,10 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.due.VisibleTargets;
-import io.revtree.internal.workflow.rollout.Holds;
-import io.revtree.internal.workflow.rollout.Roster;
+import io.revtree.internal.workflow.plan.Carrier;
+import io.revtree.internal.workflow.plan.Halt;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.OpenRollout;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +25,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The failures of one reconciler in groups. All targets are counted, and a bounded number are traced. For one use by one thread. */
@@ -56,21 +56,20 @@ final class FailureReport {
     }
 
     /** Returns the largest groups. The functions return errors and commits as the caller may see them. */
-    List<FailureGroup> groups(
-            Holds holds, Function<Pending, @Nullable String> errorOf, Function<CommitObject, Commit> shown) {
+    List<FailureGroup> groups(Function<TargetState, @Nullable String> errorOf, Function<CommitObject, Commit> shown) {
         // The reasons of brakes and halts tell of other targets.
         boolean holdsRemovals = visible.isAll() && records.header().getPause() == Header.Pause.REMOVALS;
-        records.pending().filter(row -> visible.has(Records.path(row))).forEach(row -> {
+        records.pending().filter(row -> visible.has(row.path())).forEach(row -> {
             String error = errorOf.apply(row);
             if (error != null) {
-                add(row.getDrifted() ? Kind.DRIFT : Kind.CALL, Records.path(row), error, row.getSince());
-            } else if (holdsRemovals && row.getCountsAsRemoval()) {
-                add(Kind.REMOVAL, Records.path(row), "", row.getSince());
+                add(row.isDrifted() ? Kind.DRIFT : Kind.CALL, row.path(), error, row.since());
+            } else if (holdsRemovals && row.countsAsRemoval()) {
+                add(Kind.REMOVAL, row.path(), "", row.since());
             }
         });
         if (visible.isAll()) {
-            holds.staging().getRolloutsList().stream()
-                    .filter(each -> !each.getHalt().isEmpty())
+            records.board().halts.values().stream()
+                    .filter(halt -> !halt.isStop())
                     .forEach(this::addFailedMembers);
         }
 
@@ -86,12 +85,15 @@ final class FailureReport {
                 .toList();
     }
 
-    private void addFailedMembers(OpenRollout halted) {
-        String error = halted.getCheckError().isEmpty() ? halted.getHalt() : halted.getCheckError();
-        records.roster()
-                .members(halted.getNumber())
-                .filter(member -> member.getFailed() && member.getWave() == halted.getWave())
-                .forEach(member -> add(Kind.WAVE, Roster.path(member), error, member.getSince()));
+    private void addFailedMembers(Halt halt) {
+        halt.targets().stream()
+                .flatMap(path -> Stream.ofNullable(records.carrier(path)))
+                .filter(Carrier::isSuspect)
+                .forEach(failed -> add(
+                        Kind.WAVE,
+                        failed.path(),
+                        halt.error().isEmpty() ? halt.reason() : halt.error(),
+                        failed.load().since()));
     }
 
     private void add(Kind kind, String path, String error, long since) {

@@ -7,7 +7,7 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.due.VisibleTargets;
-import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +25,9 @@ final class HiddenTargets {
     private final Timeline timeline;
 
     /** The targets that may lack a change which the caller can see. */
-    private final List<Pending> dependent = new ArrayList<>();
+    private final List<TargetState> dependent = new ArrayList<>();
 
-    private final List<Pending> others = new ArrayList<>();
+    private final List<TargetState> others = new ArrayList<>();
 
     HiddenTargets(Records records, VisibleTargets visible, Timeline timeline) {
         this.records = records;
@@ -35,8 +35,8 @@ final class HiddenTargets {
         this.timeline = timeline;
         if (!visible.isAll()) {
             records.pending()
-                    .filter(row -> !row.getDrifted() && !visible.has(Records.path(row)))
-                    .forEach(row -> (isDependent(Records.path(row)) ? dependent : others).add(row));
+                    .filter(row -> !row.isDrifted() && !visible.has(row.path()))
+                    .forEach(row -> (isDependent(row.path()) ? dependent : others).add(row));
         }
     }
 
@@ -52,14 +52,14 @@ final class HiddenTargets {
     }
 
     /** Returns the targets that wait for the commit with a sequence. */
-    List<Pending> waitingFor(long sequence) {
-        Predicate<Pending> waits = row -> row.getSince() <= sequence;
-        Stream<Pending> madeDue = others.stream().anyMatch(waits) ? madeDue(sequence) : Stream.empty();
+    List<TargetState> waitingFor(long sequence) {
+        Predicate<TargetState> waits = row -> row.since() <= sequence;
+        Stream<TargetState> madeDue = others.stream().anyMatch(waits) ? madeDue(sequence) : Stream.empty();
         return Stream.concat(dependent.stream(), madeDue).filter(waits).toList();
     }
 
     /** All targets count if the change of the commit cannot be read, or includes the schema. */
-    private Stream<Pending> madeDue(long sequence) {
+    private Stream<TargetState> madeDue(long sequence) {
         try {
             Step step = sequence == 0 ? null : timeline.stepTo(sequence);
             if (step == null
@@ -70,7 +70,7 @@ final class HiddenTargets {
                 return others.stream();
             }
             var paths = step.madeDue(records, reader -> true);
-            return others.stream().filter(row -> paths.contains(Records.path(row)));
+            return others.stream().filter(row -> paths.contains(row.path()));
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return others.stream();
         }

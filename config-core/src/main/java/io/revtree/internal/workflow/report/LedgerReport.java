@@ -22,10 +22,10 @@ import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.internal.workflow.rollout.Holds;
-import io.revtree.internal.workflow.rollout.RolloutReport;
+import io.revtree.internal.workflow.rollout.WaveClock;
+import io.revtree.internal.workflow.state.CallState;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.Pending;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.status.Arrival;
 import io.revtree.status.ReconcilerStatus;
@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -58,7 +57,7 @@ public final class LedgerReport {
 
     private final String name;
     private final Records records;
-    private final Holds holds;
+    private final WaveClock clock;
     private final @Nullable CommitState head;
     private final @Nullable String problem;
     private final Map<BlobId, Progress> progress = new ConcurrentHashMap<>();
@@ -68,33 +67,32 @@ public final class LedgerReport {
     private volatile @Nullable Totals totals;
     private volatile @Nullable List<FailureGroup> failures;
 
-    /** The sums over all pending targets. The lists have the first commit that each due or failing target needs. */
-    private record Totals(
-            long targets,
-            long drifted,
-            long oldest,
-            List<Long> due,
-            List<Long> failing,
-            @Nullable Rollouts rollouts,
-            long notFetched) {}
+    private volatile @Nullable RolloutReport rollouts;
+    private volatile @Nullable Shown shown;
+
+    /** The sums over all pending targets. */
+    private record Totals(long targets, long drifted, List<TargetState> due) {}
+
+    /** The further sums that only the status needs. */
+    private record Shown(@Nullable Rollouts rollouts, long notFetched, long absent) {}
 
     /** Takes records that are not edited any more, and either their head or the reason why there is none. */
     public LedgerReport(
-            String name, Records records, Holds holds, @Nullable CommitState head, @Nullable String problem) {
-        this(name, records, holds, head, problem, VisibleTargets.ALL);
+            String name, Records records, WaveClock clock, @Nullable CommitState head, @Nullable String problem) {
+        this(name, records, clock, head, problem, VisibleTargets.ALL);
     }
 
     private LedgerReport(
             String name,
             Records records,
-            Holds holds,
+            WaveClock clock,
             @Nullable CommitState head,
             @Nullable String problem,
             VisibleTargets visible) {
         this.visible = visible;
         this.name = name;
         this.records = records;
-        this.holds = holds;
+        this.clock = clock;
         this.head = head;
         this.problem = problem;
     }
@@ -117,7 +115,7 @@ public final class LedgerReport {
                 unused -> new LedgerReport(
                         name,
                         records,
-                        holds,
+                        clock,
                         head,
                         problem == null ? null : "it cannot work; an admin sees why",
                         new VisibleTargets(root)));
@@ -125,7 +123,7 @@ public final class LedgerReport {
 
     /** Returns whether the passing of time alone has changed no answer. */
     public boolean isValidAt(Instant now) {
-        return holds.isValidAt(now);
+        return clock.isValidAt(now);
     }
 
     /** Refuses the move of a node that leaves a place with a held target, or with that of an agent. */
@@ -137,15 +135,16 @@ public final class LedgerReport {
                     from + " cannot be moved, because the agents of the reconciler " + name
                             + " know their targets by path; add a node at the new path, point its agent there, and then remove the old node");
         }
-        conditions().admitMove(from, place);
-    }
-
-    private RolloutConditions conditions() {
-        return new RolloutConditions(name, records, holds);
+        new RolloutConditions(name, records).admitMove(from, place, clock);
     }
 
     private RolloutReport rollouts() {
-        return new RolloutReport(name, holds, visible.isAll());
+        RolloutReport known = rollouts;
+        if (known == null) {
+            known = new RolloutReport(name, records, clock);
+            rollouts = known;
+        }
+        return known;
     }
 
     /** Returns false if damage may hide targets. */
@@ -157,6 +156,16 @@ public final class LedgerReport {
     public ReconcilerStatus status(
             @Nullable String instance, @Nullable Instant lastSeen, @Nullable String writeProblem) {
         Totals sums = totals();
+        Shown more = shown;
+        if (more == null) {
+            more = new Shown(
+                    records.hasWaves() ? rollouts().status(sums.due, visible) : null,
+                    sums.due.stream().filter(this::isNotFetched).count(),
+                    records.hasAgents()
+                            ? records.sightings().absent().filter(visible::has).count()
+                            : sums.due.stream().filter(records::isAbsent).count());
+            shown = more;
+        }
         return new ReconcilerStatus(
                 name,
                 records.header().getPattern(),
@@ -164,15 +173,20 @@ public final class LedgerReport {
                 head == null ? null : new CommitId(head.commit().id()),
                 sums.targets,
                 sums.due.size(),
-                sums.failing.size(),
+                sums.due.stream().filter(TargetState::hasError).count(),
                 sums.drifted,
-                sums.due.isEmpty() ? null : CommitObject.instant(sums.oldest),
+                sums.due.stream()
+                        .map(TargetState::sinceTime)
+                        .min(Long::compare)
+                        .map(CommitObject::instant)
+                        .orElse(null),
                 visible.isAll() ? whyPaused(name, records) : whyPausedWithoutCounts(),
                 instance,
                 lastSeen,
                 problem(instance == null && !sums.due.isEmpty() ? writeProblem : null),
-                sums.rollouts,
-                records.hasAgents() ? sums.notFetched : null);
+                more.rollouts,
+                records.hasAgents() ? more.notFetched : null,
+                more.absent);
     }
 
     private @Nullable String problem(@Nullable String writeProblem) {
@@ -218,25 +232,17 @@ public final class LedgerReport {
     private Totals totals() {
         Totals known = totals;
         if (known == null) {
-            List<Pending> all = records.pending()
-                    .filter(row -> visible.has(Records.path(row)))
-                    .toList();
-            List<Pending> due = all.stream().filter(row -> !row.getDrifted()).toList();
-            long withoutResult = all.stream().filter(row -> !row.getHasResult()).count();
+            List<TargetState> all =
+                    records.pending().filter(row -> visible.has(row.path())).toList();
+            List<TargetState> due = all.stream().filter(row -> !row.isDrifted()).toList();
+            long withoutResult = all.stream().filter(row -> !row.hasResult()).count();
             known = new Totals(
                     visible.isAll()
                             ? records.resultCount() + withoutResult
                             : visible.targetsAt(records, "/", "", false, Long.MAX_VALUE)
                                     .size(),
                     all.size() - due.size(),
-                    due.stream().mapToLong(Pending::getSinceTime).min().orElse(0),
-                    due.stream().map(Pending::getSince).toList(),
-                    due.stream()
-                            .filter(row -> !row.getError().isEmpty())
-                            .map(Pending::getSince)
-                            .toList(),
-                    rollouts().status(due),
-                    due.stream().filter(this::isNotFetched).count());
+                    due);
             totals = known;
         }
         return known;
@@ -262,27 +268,20 @@ public final class LedgerReport {
         Map<Long, CommitObject> rollbacks = timeline.rollbacksAfter(
                 own.stream().mapToLong(CommitObject::sequence).min().orElse(newest.sequence()));
         NavigableMap<Long, Long> undecided = rollbacks(deadlines);
-        HiddenTargets hiddenTargets = new HiddenTargets(records, visible, timeline);
+        // Without a check, a halt or a failure, a wait for a large roll-out need not read its carriers.
+        boolean needsCarriers = records.policy().getHasCheck() || RolloutReport.mayBeHalted(records);
+        Arrivals arrivals = new Arrivals(records, visible, timeline, sums.due, needsCarriers ? rollouts() : null);
         return commits.stream()
                 .map(commit -> {
                     long at = timeline.arrivalOf(commit);
                     CommitObject rollback = own.contains(commit) ? rollbacks.get(at) : null;
-                    List<Pending> hidden = hiddenTargets.waitingFor(at);
-                    long unlisted = hidden.size() + (at < 0 || isComplete() ? 0L : 1L);
-                    return new Arrival(
+                    return arrivals.of(
                             new CommitId(commit.id()),
-                            at >= 0,
-                            at >= 0 ? sums.targets + unlisted : 0,
-                            sums.due.stream().filter(since -> since <= at).count()
-                                    + covered(repository, at, undecided)
-                                            .waiting(records)
-                                            .size()
-                                    + unlisted,
-                            sums.failing.stream().filter(since -> since <= at).count()
-                                    + hidden.stream()
-                                            .filter(row -> !row.getError().isEmpty())
-                                            .count(),
-                            rollback != null && isShown.test(commit) ? new CommitId(rollback.id()) : null);
+                            at,
+                            sums.targets,
+                            covered(repository, at, undecided).waiting(records).size(),
+                            rollback != null && isShown.test(commit) ? new CommitId(rollback.id()) : null,
+                            commits.size() == 1);
                 })
                 .toList();
     }
@@ -298,7 +297,7 @@ public final class LedgerReport {
             if (step == null) {
                 return Progress.UNKNOWN;
             }
-            known = progress(step);
+            known = new CommitProgress(records, step).judge();
             progress.put(commit.id(), known);
         }
         return covered(repository, commit.sequence(), rollbacks(deadlines)).limit(known, records);
@@ -324,34 +323,14 @@ public final class LedgerReport {
         return new CoveredTargets(repository, records, new Timeline(repository, head()), sequence, rollbacks);
     }
 
-    private Progress progress(Step step) {
-        long at = step.sequence();
-        Set<String> targets = step.madeDue(
-                records, reader -> reader.getFrom() <= at && (reader.getUntil() == 0 || at < reader.getUntil()));
-        // A copy does not know what the devices have, not even those that it has no record of.
-        boolean isApplied =
-                !targets.isEmpty() && isComplete() && records.header().getPause() != Header.Pause.COPY;
-        for (String path : targets) {
-            Pending row = records.pending(path);
-            if (row != null && !row.getDrifted() && row.getSince() <= at) {
-                if (row.getRefusedBefore() > at) {
-                    return new Progress(true, false, path, row.getError());
-                }
-                isApplied = false;
-            }
-        }
-        return conditions().limit(new Progress(!targets.isEmpty(), isApplied, null, null), at, targets);
-    }
-
     /** Returns the largest groups of failures, with commits as the caller sees them. */
     public List<FailureGroup> failures(Repository repository, Function<CommitObject, Commit> shown) {
         List<FailureGroup> known = failures;
         if (known == null) {
             known = new FailureReport(name, records, visible, new Timeline(repository, head()))
                     .groups(
-                            holds,
                             row -> {
-                                String path = Records.path(row);
+                                String path = row.path();
                                 return error(path, row, visible.isAll() ? null : records.result(path));
                             },
                             shown);
@@ -373,47 +352,56 @@ public final class LedgerReport {
 
     private @Nullable TargetStatus recorded(String path, boolean hasInstance) {
         Result result = records.result(path);
-        Pending pending = records.pending(path);
+        TargetState pending = records.pending(path);
         if ((result == null && pending == null) || !visible.has(path)) {
             return null;
         }
         var applied = result != null && result.hasApplied() ? result.getApplied() : null;
-        Pending row = Objects.requireNonNullElse(pending, Pending.getDefaultInstance());
-        String held = rollouts().whyHeld(row);
+        TargetState row = Objects.requireNonNullElse(pending, TargetState.applied(path));
+        String held = records.isHeld(row, clock) ? rollouts().whyHeld(row, visible.isAll()) : null;
         State state = pending == null ? applied() : held != null ? State.DUE : state(pending, hasInstance);
         return new TargetStatus(
                 path,
                 state,
-                row.getRemoved(),
+                row.isRemoved(),
                 applied == null ? null : new CommitId(RecordIds.id(applied.getCommit())),
                 applied == null ? null : CommitObject.instant(applied.getTime()),
-                pending == null ? null : CommitObject.instant(row.getSinceTime()),
-                row.getAttempts(),
+                pending == null ? null : CommitObject.instant(row.sinceTime()),
+                row.trouble().attempts(),
                 error(path, row, result),
-                state == State.RETRYING ? CommitObject.instant(row.getNextTry()) : null,
-                row.getLastAttempt() == 0 ? null : CommitObject.instant(row.getLastAttempt()),
+                held == null && row.call() instanceof CallState.BackingOff pause
+                        ? CommitObject.instant(pause.until())
+                        : null,
+                row.trouble().time() == 0
+                        ? null
+                        : CommitObject.instant(row.trouble().time()),
                 held,
-                records.hasAgents() ? pending != null && isNotFetched(pending) : null);
+                records.hasAgents() ? pending != null && isNotFetched(pending) : null,
+                records.isAbsent(row),
+                records.sightings().lastSeen(path));
     }
 
-    private boolean isNotFetched(Pending row) {
-        return records.hasAgents() && state(row, true) == State.DUE && holds.of(row) == null && !records.isPaused(row);
+    private boolean isNotFetched(TargetState row) {
+        return records.hasAgents()
+                && state(row, true) == State.DUE
+                && !records.isHeld(row, clock)
+                && !records.isPaused(row);
     }
 
     /** An error can quote everything that its call was given. */
-    private @Nullable String error(String path, Pending row, @Nullable Result call) {
-        if (row.getError().isEmpty()) {
+    private @Nullable String error(String path, TargetState row, @Nullable Result call) {
+        if (!row.hasError()) {
             return null;
         } else if (!visible.hasWhole(path)) {
             return "the error is for those who may read all of the target";
         }
         Stream<String> given = Stream.concat(
-                Stream.of(row.getMovedFrom(), row.getMovedTo()).filter(other -> !other.isEmpty()),
+                Stream.of(row.move().from(), row.move().to()).filter(other -> !other.isEmpty()),
                 Stream.ofNullable(call)
                         .flatMap(last -> last.getReadsList().stream())
                         .map(read -> new Read(read.getRead()).path().toString()));
         return visible.isAll() || given.allMatch(visible::hasWhole)
-                ? row.getError()
+                ? row.trouble().error()
                 : "the error is for those who may read all that the call has read";
     }
 
@@ -422,14 +410,14 @@ public final class LedgerReport {
         return head == null ? State.DUE : State.APPLIED;
     }
 
-    private static State state(Pending row, boolean hasInstance) {
-        if (row.hasOpen()) {
+    private static State state(TargetState row, boolean hasInstance) {
+        if (row.isRunning()) {
             return hasInstance ? State.RUNNING : State.DUE;
         }
-        if (row.getWaits()) {
-            return row.getDrifted() ? State.DRIFTED : State.FAILED;
+        if (row.waits()) {
+            return row.isDrifted() ? State.DRIFTED : State.FAILED;
         }
-        return row.getNextTry() == 0 ? State.DUE : State.RETRYING;
+        return row.call() instanceof CallState.BackingOff && !row.trouble().isAbsence() ? State.RETRYING : State.DUE;
     }
 
     public Unsent unsent(String given) {

@@ -21,6 +21,7 @@ import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.util.HashMap;
@@ -85,7 +86,8 @@ public record MigrationCheck(
                             + "; stop it, and delete its records with revtree reconcile --forget " + name
                             + inJava("forget(\"" + name + "\")"));
         }
-        if (records.header().getStaging().getRolloutsCount() > 0) {
+        if (records.header().getStaging().getRolloutsCount() > 0
+                || (records.hasPlan() && new RolloutReport(name, records, records.clock(0)).isUnderWay())) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the reconciler " + name
@@ -107,7 +109,7 @@ public record MigrationCheck(
 
     private boolean losesTargets(TargetPattern pattern, Records records) {
         Stream<String> targets = Stream.concat(
-                records.results().map(Records::path), records.pending().map(Records::path));
+                records.results().map(Records::path), records.pending().map(TargetState::path));
         return (fits(pattern, before.tree()) && !fits(pattern, after.tree()))
                 || targets.anyMatch(path -> isPlace(path, before.tree()) && !isPlace(path, after.tree()));
     }

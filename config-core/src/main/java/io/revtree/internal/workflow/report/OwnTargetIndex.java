@@ -10,6 +10,7 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.state.CallState;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
@@ -136,13 +137,12 @@ public final class OwnTargetIndex {
         noted = null; // the scan can fail
         openCalls.clear();
         entries.forEach(entry -> entry.since = Long.MAX_VALUE);
-        records.pending().filter(row -> !row.getDrifted()).forEach(row -> {
-            Entry entry = entries.get(position(Records.path(row)));
-            entry.since = row.getSince();
-            entry.isFailing = !row.getError().isEmpty();
-            if (!row.getOpen().getCommit().isEmpty()) {
-                CommitObject called =
-                        repository.commits().find(RecordIds.id(row.getOpen().getCommit()));
+        records.pending().filter(row -> !row.isDrifted()).forEach(row -> {
+            Entry entry = entries.get(position(row.path()));
+            entry.since = row.since();
+            entry.isFailing = row.hasError();
+            if (row.call() instanceof CallState.Running open && !open.commit().isEmpty()) {
+                CommitObject called = repository.commits().find(RecordIds.id(open.commit()));
                 openCalls.add(called == null ? 0 : called.sequence());
             }
         });

@@ -9,39 +9,30 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.due.WaveField;
+import io.revtree.internal.workflow.plan.Ring;
 import io.revtree.internal.workflow.rollout.CallWindow;
-import io.revtree.internal.workflow.rollout.Holds;
-import io.revtree.internal.workflow.rollout.RolloutReport;
-import io.revtree.internal.workflow.rollout.Roster;
-import io.revtree.internal.workflow.rollout.WavePlan;
-import io.revtree.internal.workflow.rollout.WavePlan.Kind;
-import io.revtree.internal.workflow.rollout.WavePlan.Unit;
-import io.revtree.internal.workflow.rollout.WaveSizes;
-import io.revtree.ledger.LedgerProtos.Member;
-import io.revtree.ledger.LedgerProtos.OpenRollout;
-import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.ledger.LedgerProtos.Policy;
 import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The conditions that the waves of a reconciler set for moves and for commits with a deadline. Thread-safe.
  *
  * @param name that of the reconciler
  */
-public record RolloutConditions(String name, Records records, Holds holds) {
+public record RolloutConditions(String name, Records records) {
 
     /** Refuses to move a held target, whose new path would have to share its wave. The records must be at the head. */
-    void admitMove(ConfigPath from, String vacated) {
+    void admitMove(ConfigPath from, String vacated, WaveClock clock) {
         if (records.targetsAt(vacated, "", true, Long.MAX_VALUE).stream()
-                .anyMatch(path -> holds.of(Objects.requireNonNull(records.pending(path))) != null)) {
+                .anyMatch(path -> records.isHeld(records.state(path), clock))) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     from + " cannot be moved while the reconciler " + name
@@ -52,7 +43,7 @@ public record RolloutConditions(String name, Records records, Holds holds) {
 
     /** Refuses a deadline that a change would miss even if its calls and checks took no time, and no other roll-out were in its way. */
     public void admitDeadline(Step change, Duration within, Instant now) {
-        Policy policy = holds.staging().getPolicy();
+        Policy policy = records.policy();
         CallWindow window = CallWindow.parse(policy.getWindow());
         Set<String> targets = change.madeDue(records, reader -> reader.getUntil() == 0);
         int waves = policy.getSoak() == 0 ? 0 : waves(change, targets, policy);
@@ -66,7 +57,7 @@ public record RolloutConditions(String name, Records records, Holds holds) {
                     FaultKind.INVALID,
                     "the reconciler " + name + " cannot confirm this commit within " + Deadline.text(within)
                             + ": it needs more than " + Deadline.text(needed)
-                            + " for its waves, with a soak of " + RolloutReport.time(policy.getSoak())
+                            + " for its waves, with a soak of " + WaveClock.text(policy.getSoak())
                             + (policy.getWindow().isEmpty() ? "" : " and the window '" + policy.getWindow() + "'")
                             + (needed.compareTo(Deadline.LONGEST) < 0
                                     ? "; give a longer deadline"
@@ -84,45 +75,14 @@ public record RolloutConditions(String name, Records records, Holds holds) {
                         change.after().tree())
                 : Map.of();
         List<String> paths = targets.stream()
-                .filter(path -> Objects.requireNonNullElse(records.pending(path), Pending.getDefaultInstance())
-                        .getError()
-                        .isEmpty())
+                .filter(path -> !records.state(path).hasError() && !records.isAbsent(records.state(path)))
                 .map(path -> Moves.follow(moves, ConfigPath.parse(path)).toString())
                 .distinct()
                 .toList();
-        List<Unit> units = (policy.getWaveBy().isEmpty()
+        Stream<Ring> rings = (policy.getWaveBy().isEmpty()
                         ? paths.stream()
                         : change.after().readingAhead(paths, records))
-                .map(path -> new Unit(List.of(), field.of(path, records), Kind.UPDATE, 0))
-                .toList();
-        return WavePlan.of(new WaveSizes(policy.getWaves()), units).size();
-    }
-
-    /** Returns the progress of a commit, given its targets and the progress of their calls. */
-    Progress limit(Progress calls, long sequence, Set<String> targets) {
-        boolean isApplied = calls.isApplied();
-        for (OpenRollout rollout : holds.staging().getRolloutsList()) {
-            boolean isHalted = !rollout.getHalt().isEmpty();
-            boolean canDecide = sequence <= rollout.getSequence();
-            for (Iterator<String> paths = targets.iterator();
-                    canDecide && (isApplied || isHalted) && paths.hasNext(); ) {
-                Member member = records.roster().member(rollout.getNumber(), paths.next());
-                if (member != null && member.getSince() <= sequence && member.getWave() >= rollout.getWave()) {
-                    if (isHalted && member.getFailed() && isBlamed(rollout, Roster.path(member))) {
-                        String error = rollout.getCheckError().isEmpty() ? "" : ": " + rollout.getCheckError();
-                        return new Progress(true, false, Roster.path(member), rollout.getHalt() + error, true);
-                    }
-                    isApplied = false;
-                }
-            }
-        }
-        return isApplied ? calls : calls.unapplied();
-    }
-
-    /** A target whose call was only lost before its next change holds the others back, but says nothing against the commit. */
-    private boolean isBlamed(OpenRollout rollout, String path) {
-        Pending row = records.pending(path);
-        return !rollout.getCheckError().isEmpty()
-                || (row != null && (!row.getError().isEmpty() || row.getStage().getRollout() == rollout.getNumber()));
+                .map(path -> field.of(path, records));
+        return records.rules().sizes().forecast(0, rings).size();
     }
 }

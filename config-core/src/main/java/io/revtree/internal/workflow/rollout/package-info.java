@@ -1,7 +1,4 @@
-/**
- * The parts of roll-outs that need no users' tree: their records, the division into waves, and the decision whether a target may be called.
- * See docs/design/rollouts.md.
- */
+/** The stored form of roll-outs and of the presence of agents, and the times of waves. See docs/format.md, chapter 9. */
 @NullMarked
 package io.revtree.internal.workflow.rollout;
 

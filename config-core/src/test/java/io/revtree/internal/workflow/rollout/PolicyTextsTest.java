@@ -3,9 +3,14 @@ package io.revtree.internal.workflow.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Rounds;
+import io.revtree.internal.workflow.plan.Ring;
+import io.revtree.internal.workflow.plan.WaveSizes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,8 +40,14 @@ class PolicyTextsTest {
 
     @Test
     void sizesAreCumulativeAndRoundedUp() {
-        assertThat(new WaveSizes("1, 0.5%,10 %").ends(501)).containsExactly(1, 3, 51);
-        assertThat(new WaveSizes("5,10%,100%").ends(20)).containsExactly(5, 20);
+        assertThat(waves("1, 0.5%,10 %", 501)).containsExactly(1, 2, 48, 450);
+        assertThat(waves("5,10%,100%", 20)).containsExactly(5, 15);
+    }
+
+    private static Stream<Integer> waves(String sizes, int targets) {
+        return new WaveSizes(sizes)
+                .forecast(0, Collections.nCopies(targets, Ring.UNSET).stream()).stream()
+                        .map(List::size);
     }
 
     @Test
@@ -54,9 +65,7 @@ class PolicyTextsTest {
                         .isBetween(now, now.plus(Duration.ofDays(15)))
                         .matches(CallWindow.parse(window)::isOpen);
             });
-            unlessRefused(
-                    sizes,
-                    () -> assertThat(new WaveSizes(sizes).ends(7)).as(sizes).allMatch(end -> end > 0));
+            unlessRefused(sizes, () -> assertThat(waves(sizes, 7)).as(sizes).allMatch(size -> size > 0));
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class AgentDispatcher implements Dispatcher {
     private final Ledger ledger;
     private final WaitingRoom room = new WaitingRoom();
     private final AgentSchedule schedule;
+    private final Attendance attendance;
     private final Engine engine;
     private final Queue<Outcome> arrived = new LinkedBlockingQueue<>();
     private volatile AgentSettings settings;
@@ -54,6 +56,7 @@ public final class AgentDispatcher implements Dispatcher {
         this.ledger = ledger;
         this.settings = settings;
         this.schedule = new AgentSchedule(room, ledger.clock(), settings.limits());
+        this.attendance = new Attendance(room, ledger.clock());
         this.engine = new Engine(root, ledger, this, "", null);
     }
 
@@ -103,7 +106,8 @@ public final class AgentDispatcher implements Dispatcher {
                         return true;
                     });
         }
-        if (room.enter(agent)) {
+        boolean isSought = attendance.asked(agent);
+        if (room.enter(agent) || isSought) {
             engine.wake();
         }
         if (isClosed) {
@@ -184,7 +188,9 @@ public final class AgentDispatcher implements Dispatcher {
     @Override
     public Batch next(long tenure) {
         List<Outcome> timeOuts = new ArrayList<>();
+        List<Consumer<AgentEdit>> sightings;
         try {
+            sightings = attendance.takeEdits(tenure != 0);
             schedule.passTime().forEach((path, call) -> timeOuts.add(timeOut(path, call)));
         } catch (RuntimeException e) {
             takeArrived().forEach(outcome -> outcome.result.completeExceptionally(e));
@@ -202,18 +208,21 @@ public final class AgentDispatcher implements Dispatcher {
         }
         // Taken after the agents, so that the loss of a state is recorded before the call that brings it.
         return new AgentBatch(
-                Stream.concat(takeArrived().stream(), timeOuts.stream()).toList(), present);
+                sightings,
+                Stream.concat(takeArrived().stream(), timeOuts.stream()).toList(),
+                present);
     }
 
     @Override
     public void follow(Agenda agenda, long tenure) {
         settings = agenda.agentSettings();
         schedule.update(agenda);
+        attendance.update(agenda);
     }
 
     @Override
     public long nanosToNext() {
-        return schedule.nanosToNext();
+        return Math.min(schedule.nanosToNext(), attendance.nanosToNext());
     }
 
     @Override
@@ -234,24 +243,27 @@ public final class AgentDispatcher implements Dispatcher {
     }
 
     private final class AgentBatch implements Batch {
+        private final List<Consumer<AgentEdit>> sightings;
         private final List<Outcome> outcomes;
         private final Map<String, WaitingAgent> agents;
         private List<Boolean> results = List.of();
         private List<AgentCall> begun = List.of();
 
-        AgentBatch(List<Outcome> outcomes, Map<String, WaitingAgent> agents) {
+        AgentBatch(List<Consumer<AgentEdit>> sightings, List<Outcome> outcomes, Map<String, WaitingAgent> agents) {
+            this.sightings = sightings;
             this.outcomes = outcomes;
             this.agents = agents;
         }
 
         @Override
         public boolean isEmpty() {
-            return outcomes.isEmpty() && agents.isEmpty();
+            return sightings.isEmpty() && outcomes.isEmpty() && agents.isEmpty();
         }
 
         @Override
         public void recordOutcomes(LedgerEdit edit) {
             AgentEdit steps = edit.agents();
+            sightings.forEach(sighting -> sighting.accept(steps));
             results = outcomes.stream().map(outcome -> outcome.edit.test(steps)).toList();
         }
 

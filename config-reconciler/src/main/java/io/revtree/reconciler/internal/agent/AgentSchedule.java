@@ -96,7 +96,7 @@ final class AgentSchedule {
         if (entry.isUrgent()) {
             return Priority.URGENT;
         }
-        return entry.hasFailed() ? Priority.RETRY : entry.isCanary() ? Priority.CANARY : Priority.FRESH;
+        return entry.hasFailed() ? Priority.RETRY : entry.isFree() ? Priority.FREE : Priority.FRESH;
     }
 
     /** Offers the targets whose backoff is over, and returns the calls whose time is. */
@@ -126,8 +126,8 @@ final class AgentSchedule {
         Map<String, WaitingAgent> pairs = room.pair(Priority.URGENT, Math.min(free, share(Priority.URGENT)));
         int total = pairs.size() + Math.min(free - pairs.size(), rate.available());
         for (Priority priority : retriesGoFirst
-                ? List.of(Priority.CANARY, Priority.RETRY, Priority.FRESH)
-                : List.of(Priority.CANARY, Priority.FRESH, Priority.RETRY)) {
+                ? List.of(Priority.FREE, Priority.RETRY, Priority.FRESH)
+                : List.of(Priority.FREE, Priority.FRESH, Priority.RETRY)) {
             pairs.putAll(room.pair(priority, Math.min(total - pairs.size(), share(priority))));
         }
         retriesGoFirst ^= !pairs.isEmpty();

@@ -3,15 +3,19 @@ package io.revtree.reconciler.internal.agent;
 import io.revtree.ConfigPath;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One request of an agent for a call. It gets exactly one answer. Thread-safe. */
 public final class WaitingAgent {
 
     final ConfigPath targets;
+    final String caller;
     final Duration fallBack;
 
     final Consumer<@Nullable AgentCall> answer;
@@ -27,6 +31,7 @@ public final class WaitingAgent {
 
     /**
      * @param targets a result of {@link AgentDispatcher#spelled}
+     * @param caller tells the agents of one pattern apart, whose rights may differ
      * @param mayDrive selects among the targets of a pattern. It must be quick
      * @param fallBack the time after which the agent falls back; zero for never
      * @param isPresent returns whether its connection, its login and its right to a target still hold, just before a call is opened for it
@@ -34,11 +39,13 @@ public final class WaitingAgent {
      */
     public WaitingAgent(
             ConfigPath targets,
+            String caller,
             Predicate<String> mayDrive,
             Duration fallBack,
             Predicate<String> isPresent,
             Consumer<@Nullable AgentCall> answer) {
         this.targets = targets;
+        this.caller = caller;
         this.mayDrive = mayDrive;
         this.fallBack = fallBack;
         this.isPresent = isPresent;
@@ -71,5 +78,18 @@ public final class WaitingAgent {
                         .allMatch(
                                 i -> wanted.get(i).equals("*") || wanted.get(i).equals(given.get(i)))
                 && mayDrive.test(target);
+    }
+
+    /** Returns those of some targets that the agent takes. Those after a path come first, and may come again. */
+    Stream<String> among(NavigableSet<String> all, String last) {
+        if (!isPattern(targets)) {
+            return Stream.of(targets.toString()).filter(all::contains);
+        }
+        String below = prefix + "/";
+        // The stream of a subset would count it first.
+        Function<String, Stream<String>> after =
+                start -> Stream.iterate(all.higher(start), next -> next != null && next.startsWith(below), all::higher);
+        return Stream.concat(last.startsWith(below) ? after.apply(last) : Stream.empty(), after.apply(below))
+                .filter(this::takes);
     }
 }

@@ -20,8 +20,8 @@ final class WaitingRoom {
     enum Priority {
         /** Due because of a rollback. */
         URGENT,
-        /** In a first wave, for which all later changes wait. */
-        CANARY,
+        /** In need of no wave, as on the way back. */
+        FREE,
         RETRY,
         FRESH
     }
@@ -50,6 +50,10 @@ final class WaitingRoom {
         if (remove(agent)) {
             agent.answer.accept(null);
         }
+    }
+
+    synchronized boolean has(WaitingAgent agent) {
+        return byPrefix.getOrDefault(agent.prefix, Set.of()).contains(agent);
     }
 
     synchronized void dismissAll() {
@@ -129,18 +133,7 @@ final class WaitingRoom {
         private String last = "";
 
         Stream<String> targetsFor(WaitingAgent agent) {
-            if (!WaitingAgent.isPattern(agent.targets)) {
-                return Stream.of(agent.targets.toString()).filter(targets::contains);
-            }
-            String below = agent.prefix + "/";
-            return Stream.concat(last.startsWith(below) ? after(last, below) : Stream.empty(), after(below, below))
-                    .filter(agent::takes);
-        }
-
-        /** The stream of a subset would count it first. */
-        private Stream<String> after(String start, String prefix) {
-            return Stream.iterate(
-                    targets.higher(start), next -> next != null && next.startsWith(prefix), targets::higher);
+            return agent.among(targets, last);
         }
     }
 }

@@ -19,6 +19,7 @@ import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.WaveCheck;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -81,7 +82,7 @@ public final class Engine {
 
     private @Nullable Registration hints;
     private @Nullable String pause;
-    private @Nullable String halt;
+    private List<String> alarms = List.of();
 
     /** The tenure that the records have; 0 for none. */
     private long claimed;
@@ -259,11 +260,11 @@ public final class Engine {
             LOG.warn("Reconciler {} is {}", ledger.name(), why);
         }
         pause = why;
-        String halted = agenda.whyHalted(ledger.name());
-        if (halted != null && !halted.equals(halt)) {
+        String halted = alarms.containsAll(agenda.alarms()) ? null : agenda.whyHalted(ledger.name());
+        if (halted != null) {
             LOG.warn("Reconciler {}: {}", ledger.name(), halted);
         }
-        halt = halted;
+        alarms = agenda.alarms();
     }
 
     /** Registers for the store's hints. If that fails, the polls notice changes, and the next round registers again. */
@@ -354,8 +355,6 @@ public final class Engine {
                 checker.recordVerdict(edit);
                 edit.repeatOutdatedCalls();
                 edit.advanceRollouts();
-            } else if (!dispatcher.needsLease()) {
-                edit.haltRollouts();
             }
             batch.beginCalls(edit, holds);
             collects = holds && limits.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();

@@ -40,11 +40,11 @@ final class WaveChecker {
      * @throws IllegalStateException if a wave waits and this instance has no check, so that it leaves the lease to another one
      */
     void follow(Agenda agenda) {
-        List<Agenda.SoakedWave> waiting = agenda.soakedWaves();
-        if (run != null && !waiting.contains(run.wave)) {
+        Agenda.SoakedWave waiting = agenda.soakedWave();
+        if (run != null && !run.wave.equals(waiting)) {
             abandon();
         }
-        if (run != null || waiting.isEmpty()) {
+        if (run != null || waiting == null) {
             return;
         }
         WaveCheck own = check;
@@ -52,7 +52,7 @@ final class WaveChecker {
             throw new IllegalStateException(
                     "another instance has stored waves with a check, and this one has none; start it with the same options");
         }
-        List<String> targets = agenda.appliedUpTo(waiting.get(0));
+        List<String> targets = agenda.toCheck();
         AtomicReference<@Nullable Verdict> verdict = new AtomicReference<>();
         Thread thread = SystemCalls.daemon(
                 () -> {
@@ -61,7 +61,7 @@ final class WaveChecker {
                 },
                 "revtree-check-" + name);
         thread.start();
-        run = new CheckRun(waiting.get(0), thread, SystemCalls.nanoTime(), agenda.waveTimeout(), verdict);
+        run = new CheckRun(waiting, thread, SystemCalls.nanoTime(), agenda.waveTimeout(), verdict);
     }
 
     private static Verdict judge(WaveCheck check, List<String> targets) {

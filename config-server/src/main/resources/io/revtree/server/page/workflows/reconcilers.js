@@ -196,6 +196,7 @@ function card(page, reconciler, pending, after) {
       <span><b>${number(reconciler.applied)}</b> of ${number(reconciler.targets)} applied</span>
       ${reconciler.not_fetched ? html`<span><b>${number(reconciler.not_fetched)}</b> not fetched</span>` : nothing}
       ${problem ? nothing : tally(reconciler)}
+      ${reconciler.absent ? mark('PAUSED', `${number(reconciler.absent)} absent`) : nothing}
       ${oldest_due ? html`<span class="facts">the oldest is due for ${span(oldest_due)}</span>` : nothing}
     </p>
     ${rolloutsOf(page, reconciler)}${targetList(page, reconciler, pending, after)}

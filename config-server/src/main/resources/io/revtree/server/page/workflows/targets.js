@@ -51,16 +51,25 @@ export function retryButton(page, name, {path, state, error, held}) {
 }
 
 /**
+ * Shows that a target is absent, and when its agent last asked.
+ * @param {TargetStatus} target
+ */
+const presence = ({absent, last_seen}) =>
+  html`${absent ? mark('PAUSED', 'absent') : nothing} ${last_seen ? html`last seen ${span(last_seen)} ago` : nothing}`;
+
+/**
  * Tells what a target waits for.
  * @param {string} name
  * @param {TargetStatus} target
  */
-function outlook(name, {state, next_try, held, not_fetched}) {
+function outlook(name, target) {
+  const {state, next_try, held, not_fetched, absent} = target;
   const reconciler = status.reconcilers.find((one) => one.name === name);
   if (state === 'FAILED' || state === 'DRIFTED') return 'waits for a change or a retry';
   if (!reconciler?.instance) return 'waits for an instance';
   if (state === 'RUNNING') return 'a call is open';
   if (reconciler.paused) return 'waits for the end of the pause';
+  if (absent) return presence(target);
   if (held) return held;
   if (not_fetched) return 'not fetched by its agent';
   return next_try && secondsUntil(next_try) > 0 ? html`next try in ${span(next_try)}` : 'waits for its call';
@@ -153,7 +162,7 @@ function panel(page, place) {
               >as a part of <a href=${places.href(details.path)}><bdi>${details.path}</bdi></a></span
             >`
       }
-      ${isApplied ? html`<span class="facts">${lastSuccess(details)}</span>` : facts(reconciler, details)}
+      ${isApplied ? html`<span class="facts">${lastSuccess(details)}${details.absent || details.last_seen ? html` · ${presence(details)}` : nothing}</span>` : facts(reconciler, details)}
       ${place.mayRetry ? retryButton(page, reconciler, details) : nothing}
     </p>
     ${lastError(details)} ${isApplied ? nothing : unsent(details)}

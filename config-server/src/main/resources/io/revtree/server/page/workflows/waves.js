@@ -25,6 +25,9 @@ async function steer(name, action, parameters = {}) {
 /** @param {string} id */
 const commitLink = (id) => html`<a href=${places.link(`/commit/${id}`)}><code>${places.revision(id)}</code></a>`;
 
+/** @param {string[]} all */
+const names = (all) => all.map((name, i) => html`${i ? ', ' : nothing}<code><bdi>${name}</bdi></code>`);
+
 /**
  * Shows an admin the button that frees the held targets at or below a path.
  * @param {Page} page
@@ -80,11 +83,12 @@ function passButton(name, {number: rollout, wave, waves, phase}) {
 function outlook({instance, paused}, {phase, until, reason}) {
   if (phase === 'HALTED') return html`${mark('STOPPED', 'halted')} ${reason}`;
   if (!instance) return mark('PAUSED', 'waits for an instance');
-  if (phase === 'CHECKING') return mark('RUNNING', 'waits for the check');
+  if (phase === 'CHECKING') return mark('RUNNING', until ? 'waits for its agents' : 'waits for the check');
   /** @param {string} event */
   const coming = (event) => (until && secondsUntil(until) > 0 ? html`${event} in ${span(until)}` : nothing);
   if (phase === 'SOAKING') return html`${mark('RUNNING', 'soaks')} ${coming('ends')}`;
   if (phase === 'CLOSED') return html`${mark('PAUSED', 'window closed')} ${coming('opens')}`;
+  if (!paused && !until) return mark('DUE', 'waits for its turn');
   return paused ? mark('PAUSED') : html`${mark('RUNNING', 'calls')} ${coming('times out')}`;
 }
 
@@ -136,7 +140,7 @@ function waveCard(reconciler, rollout, [first, last]) {
  * @param {Rollout} rollout
  */
 function picture(page, reconciler, rollout) {
-  const {wave, waves, causes, error, last} = rollout;
+  const {wave, waves, causes, error, last, carries, held_places, held} = rollout;
   const [from, to] = [Math.max(1, wave - WAVES_BEFORE), Math.min(waves.length, wave + WAVES_AFTER)];
   const near = Array.from({length: to - from + 1}, (_, i) => [from + i, from + i]);
   const ranges = [[1, from - 1], ...near, [to + 1, waves.length]].filter(([first, end]) => first <= end);
@@ -145,16 +149,15 @@ function picture(page, reconciler, rollout) {
   return html`<div class="rollout">
     <p class="summary">
       <b>Roll-out ${rollout.number}</b>
-      <span class="facts"
-        >began ${span(rollout.began)} ago at
-        ${commitLink(rollout.commit)}${last ? ` · ${some(last, 'target')} after the waves` : nothing}</span
-      >
+      <span>${names(carries)}</span>
+      <span class="facts">began <a href=${places.link(`/commit/${rollout.commit}`)}>${span(rollout.began)} ago</a>${last ? ` · ${some(last, 'target')} absent or tolerated` : nothing}</span>
       ${page.caller.role === 'admin' ? passButton(reconciler.name, rollout) : nothing}
     </p>
     <ol class="waves">
       ${ranges.map((range) => waveCard(reconciler, rollout, range))}
     </ol>
     ${causes.length ? html`<p class="facts causes">Halted at ${causes.map((path, i) => html`${i ? ', ' : nothing}<a href=${places.href(path, '', onBranch)}><bdi>${path}</bdi></a>`)}${further > 0 ? ` and ${number(further)} more` : nothing}</p>` : nothing}
+    ${held_places.length ? html`<p class="facts causes">The halt holds every change of ${names(held_places)}: ${some(held, 'further target')}</p>` : held ? html`<p class="facts causes">A halt holds ${some(held, 'target')} of it</p>` : nothing}
     ${error ? html`<div class="error"><small>The check</small><samp dir="auto" tabindex="0">${withoutColours(error)}</samp></div>` : nothing}
   </div>`;
 }

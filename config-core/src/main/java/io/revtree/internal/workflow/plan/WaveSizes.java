@@ -1,11 +1,9 @@
-package io.revtree.internal.workflow.rollout;
+package io.revtree.internal.workflow.plan;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,17 +11,19 @@ import java.util.stream.Stream;
 /** The cumulative sizes of waves, such as {@code 1,10%,100%}. Immutable. */
 public final class WaveSizes {
 
-    /** Most waves of one roll-out, whose numbers each transaction writes. The targets beyond them join the next roll-out. */
-    public static final int WAVES_MAX = 100;
+    /** Most sizes, and most waves of a forecast. */
+    private static final int WAVES_MAX = 100;
+
+    static final long UNLIMITED = Long.MAX_VALUE / 2;
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,9})|(\\d{1,3}(?:\\.\\d{1,6})?) ?%");
 
     private record Size(BigDecimal amount, boolean isShare) {
 
-        int of(int targets) {
+        long of(long targets) {
             return (isShare ? amount.multiply(BigDecimal.valueOf(targets)) : amount)
                     .setScale(0, RoundingMode.CEILING)
-                    .intValue();
+                    .longValue();
         }
     }
 
@@ -62,14 +62,30 @@ public final class WaveSizes {
         return new IllegalArgumentException(problem + "; write growing sizes such as 1,10%,100%");
     }
 
-    /** Returns the numbers of targets after which a wave ends. A size that is not above the earlier ones makes no wave. */
-    public NavigableSet<Integer> ends(int targets) {
-        NavigableSet<Integer> ends = new TreeSet<>();
-        int end = 0;
+    /** Returns how many of the waiting carriers of a change the next wave may have; {@link #UNLIMITED} if it is the last one. */
+    long room(long passed, long waiting) {
         for (Size size : sizes) {
-            end = Math.max(end, size.of(targets));
-            ends.add(end);
+            long end = size.of(passed + waiting);
+            if (end > passed) {
+                return end - passed < waiting ? end - passed : UNLIMITED;
+            }
         }
-        return ends;
+        return UNLIMITED;
+    }
+
+    /** Returns the fewest waves in which a change can reach its waiting carriers, each as their rings. The hundredth has all the rest. */
+    public List<List<Ring>> forecast(long passed, Stream<Ring> waiting) {
+        List<Ring> rings = waiting.sorted().toList();
+        List<List<Ring>> waves = new ArrayList<>();
+        for (int from = 0; from < rings.size(); ) {
+            long room = room(passed + from, rings.size() - from);
+            int to = waves.size() == WAVES_MAX - 1 ? rings.size() : from + 1;
+            while (to < rings.size() && to - from < room && rings.get(to).equals(rings.get(from))) {
+                to++;
+            }
+            waves.add(rings.subList(from, to));
+            from = to;
+        }
+        return waves;
     }
 }

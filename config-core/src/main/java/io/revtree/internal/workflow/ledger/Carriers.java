@@ -1,0 +1,275 @@
+package io.revtree.internal.workflow.ledger;
+
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.Resealer;
+import io.revtree.internal.workflow.due.Step;
+import io.revtree.internal.workflow.due.Timeline;
+import io.revtree.internal.workflow.due.WaveField;
+import io.revtree.internal.workflow.plan.Batch;
+import io.revtree.internal.workflow.plan.Carrier;
+import io.revtree.internal.workflow.plan.Carrier.Load;
+import io.revtree.internal.workflow.plan.Change;
+import io.revtree.internal.workflow.plan.Failure;
+import io.revtree.internal.workflow.plan.Planner;
+import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.state.CallState;
+import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.TargetEvent;
+import io.revtree.internal.workflow.state.TargetState;
+import io.revtree.ledger.LedgerProtos.Cursor;
+import io.revtree.ledger.LedgerProtos.Plan;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The link between the targets of a ledger and the {@link Planner}. It tells the planner what each edited target carries and whether its
+ * device has that, and gives the target the permit that follows. Not thread-safe.
+ */
+final class Carriers {
+
+    private final Records records;
+    private final Timeline timeline;
+    private final CommitState head;
+    private final Loads loads;
+    private final Planner planner;
+    private final Map<Long, Boolean> mending = new HashMap<>();
+
+    Carriers(Records records, Timeline timeline, Loads loads, Rollbacks rollbacks, long now) {
+        this.records = records;
+        this.timeline = timeline;
+        this.head = timeline.head();
+        this.loads = loads;
+        this.planner =
+                records.planner(new Batch.Start(RecordIds.bytes(head.commit().id()), now), passed -> {
+                    rollbacks.notePass(passed);
+                    loads.unexpect(passed);
+                    if (records.pending(passed.path()) != null
+                            || !passed.changes().equals(passed.tried())) {
+                        records.noteEdited(passed.path());
+                    }
+                });
+    }
+
+    Planner planner() {
+        return planner;
+    }
+
+    private Plan.Builder plan() {
+        return records.header().getStagingBuilder().getPlanBuilder();
+    }
+
+    /** Brings the carriers, the halts and the permits up to date with all edits so far. */
+    void follow() {
+        if (!records.hasPlan()) {
+            new EarlierRollouts(records, this, loads).takeOver();
+        } else if (!plan().getIsDescribed()) {
+            describeAll(false);
+        }
+        Set<String> edited;
+        do {
+            edited = records.takeEdited();
+            forEachUnit(head.readingAhead(List.copyOf(edited), records), unit -> describe(unit, false));
+            planner.settle();
+            edited.addAll(records.storedBoard().takeEdited());
+            forEachUnit(edited.stream(), this::grant);
+        } while (!edited.isEmpty());
+    }
+
+    /** Gives a target its first carrier while a comparison has its node at hand, so that no later step reads the fleet again. */
+    void compared(TargetState row) {
+        if (!row.isApplied()
+                && !row.isInvolved()
+                && records.hasPlan()
+                && records.carrier(row.path()) == null
+                && row.permit() == Permit.HELD) {
+            describe(List.of(records.state(row.path())), false);
+            records.noteFollowed(row.path());
+        }
+    }
+
+    void describeAll(boolean expectsAnew) {
+        plan().setIsDescribed(true);
+        WaveField unused = loads.field();
+        records.board().isChosen = false;
+        List<String> paths = Stream.concat(
+                        records.pending().map(TargetState::path), records.board().carriers.keySet().stream())
+                .distinct()
+                .toList();
+        forEachUnit(head.readingAhead(paths, records), unit -> {
+            describe(unit, expectsAnew);
+            for (TargetState row : unit) {
+                Carrier carrier = records.carrier(row.path());
+                if (carrier != null) {
+                    Load old = carrier.load();
+                    planner.wants(
+                            row.path(),
+                            new Load(old.changes(), loads.ring(row.path()), old.unit(), old.since(), old.inputs()),
+                            false);
+                }
+            }
+        });
+    }
+
+    /** Lets the additions that came before any success carry the reads that the first one has shown. */
+    void learnReads() {
+        Result example = plan().getLacksExample() ? loads.expected().example() : null;
+        if (example != null) {
+            plan().clearLacksExample();
+            if (!Records.appliedReads(example).isEmpty()) {
+                describeAll(true);
+                follow();
+            }
+        }
+    }
+
+    private void forEachUnit(Stream<String> paths, Consumer<List<TargetState>> action) {
+        Set<String> partners = new HashSet<>();
+        paths.forEach(path -> {
+            if (!partners.contains(path)) {
+                List<TargetState> unit = Handovers.connected(records, path);
+                unit.subList(1, unit.size()).forEach(row -> partners.add(row.path()));
+                action.accept(unit);
+            }
+        });
+    }
+
+    private void describe(List<TargetState> unit, boolean expectsAnew) {
+        String name = unit.get(0).isInvolved()
+                ? Collections.min(unit.stream().map(TargetState::path).toList())
+                : "";
+        for (TargetState row : unit) {
+            Carrier old = records.carrier(row.path());
+            Load load = loads.of(row, old, name, expectsAnew);
+            planner.wants(row.path(), load, old != null && old.failure() != null && isMended(old, load));
+            if (old == null && row.hasError()) { // it has failed outside of all waves
+                planner.hadFailed(
+                        row.path(),
+                        row.waits() ? Failure.Cause.REFUSED : Failure.Cause.LATE,
+                        Failure.Weight.ACCEPTED,
+                        change -> false);
+            }
+        }
+    }
+
+    private boolean isMended(Carrier old, Load load) {
+        Set<Long> known = Change.ids(old.changes());
+        return load.changes().stream()
+                .anyMatch(change -> !known.contains(change.id())
+                        && mending.computeIfAbsent(change.commit(), this::touchesOnlyFailed));
+    }
+
+    private boolean touchesOnlyFailed(long commit) {
+        try {
+            Step step = commit == 0 ? null : timeline.stepTo(commit);
+            return step != null
+                    && step.madeDue(records, reader -> true).stream()
+                            .map(records::carrier)
+                            .allMatch(carrier -> carrier != null && carrier.failure() != null);
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return false;
+        }
+    }
+
+    /** The targets of a move get the weakest of their permits, since the first call lets all others follow. */
+    private void grant(List<TargetState> unit) {
+        Permit weakest = Permit.FREE;
+        for (TargetState row : unit) {
+            planner.sighted(row.path(), records.presence(row));
+            if (row.isApplied()) {
+                planner.has(row.path());
+            } else if (!row.isRunning() && !(row.call() instanceof CallState.Refused)) {
+                planner.lacks(row.path());
+            }
+            Carrier carrier = records.carrier(row.path());
+            weakest = carrier != null && permit(carrier).compareTo(weakest) < 0 ? permit(carrier) : weakest;
+        }
+        for (TargetState row : unit) {
+            Carrier carrier = records.carrier(row.path());
+            Permit permit = carrier == null ? Permit.HELD : weakest;
+            if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !loads.isRepeated(row))) {
+                boolean rests =
+                        permit == Permit.ADMITTED && (row.waits() || row.call() instanceof CallState.BackingOff);
+                records.targets()
+                        .put(
+                                (rests ? row.after(new TargetEvent.Retried()) : row)
+                                        .after(new TargetEvent.Permitted(permit)),
+                                row.hasResult());
+            }
+        }
+    }
+
+    private static Permit permit(Carrier carrier) {
+        return switch (carrier.stage()) {
+            case WAITING ->
+                switch (carrier.invitation()) {
+                    case NONE -> Permit.HELD;
+                    case SCARCE -> Permit.SCARCE;
+                    case OPEN -> Permit.INVITED;
+                };
+            case PROBED -> Permit.INVITED;
+            case ADMITTED -> Permit.ADMITTED;
+            case CALLED -> Permit.CALLED;
+            case APPLIED, SUMMONED, ARRIVED -> Permit.HELD;
+            case FREE, FREE_CALLED -> Permit.FREE;
+        };
+    }
+
+    void began(TargetState row) {
+        if (row.permit() != Permit.REPEATED) {
+            planner.called(row.path());
+            records.noteFollowed(row.path());
+        }
+    }
+
+    /** Notes the recorded end of a call, which may have made reads that nobody expected. */
+    void ended(String path, BiConsumer<Planner, String> outcome) {
+        Carrier old = records.carrier(path);
+        if (old != null && old.isOnTrial() && !old.isFree() && old.load().unit().isEmpty()) {
+            describe(Handovers.connected(records, path), false);
+            if (!old.equals(records.carrier(path))) {
+                planner.sentAlso(path, loads.readByLastCall(path));
+            }
+        }
+        if (old != null && old.isMember()) {
+            plan().clearSoakSince(); // a late success needs the whole soak
+        }
+        outcome.accept(planner, path);
+    }
+
+    /** Fails a target whose device has undone its last call, which has brought the commits from one on. */
+    void fellBack(String path, long since) {
+        Carrier old = records.carrier(path);
+        if (old == null || !old.isTouched()) {
+            planner.wants(path, loads.since(since, loads.before(since, path), records.state(path)), false);
+        }
+        planner.fellBack(path);
+    }
+
+    /** Lets a pending target carry all its fields and reads, since nobody knows which of them its device has. */
+    void forgetPassed(String path) {
+        TargetState row = records.state(path);
+        planner.wants(path, loads.since(row.since(), Loads.UNKNOWN, row), false);
+    }
+
+    /** Carries the roll-outs across a change of the schema. */
+    void reseal(Resealer resealer, Cursor earlier) {
+        List.copyOf(records.board().carriers.values())
+                .forEach(carrier -> planner.wants(carrier.path(), loads.resealed(carrier, resealer, earlier), false));
+        follow();
+        describeAll(false);
+        if (!records.board().batches.isEmpty() && resealer.marksSecrets(RecordIds.id(earlier.getSchema()))) {
+            planner.forgetTexts(Resealer.REMOVED_TEXT);
+        }
+    }
+}

@@ -1,0 +1,337 @@
+package io.revtree.internal.workflow.ledger;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.InvalidPathException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.internal.workflow.due.CommitState;
+import io.revtree.internal.workflow.due.ExpectedReads;
+import io.revtree.internal.workflow.due.InputChanges;
+import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.ResealedDigests;
+import io.revtree.internal.workflow.due.Resealer;
+import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.due.Timeline;
+import io.revtree.internal.workflow.due.WaveField;
+import io.revtree.internal.workflow.plan.Carrier;
+import io.revtree.internal.workflow.plan.Carrier.Load;
+import io.revtree.internal.workflow.plan.Change;
+import io.revtree.internal.workflow.plan.Ring;
+import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.TargetState;
+import io.revtree.ledger.LedgerProtos.Applied;
+import io.revtree.ledger.LedgerProtos.Cursor;
+import io.revtree.ledger.LedgerProtos.Inputs;
+import io.revtree.ledger.LedgerProtos.ReadDigest;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes that targets carry, from their passed inputs and the head. The passed input is the applied one until a call is made; from then
+ * on the carrier keeps its digests. A change that stays keeps its commit and its batch. Not thread-safe.
+ */
+final class Loads {
+
+    /** The passed input of a device that may lack any value. */
+    static final Result UNKNOWN =
+            Result.newBuilder().setDigest(ByteString.copyFromUtf8("?")).build();
+
+    /** The digest of an applied state, after a failure has replaced the recorded one. */
+    private static final ByteString REPLACED = ByteString.copyFromUtf8("~");
+
+    private static final Load NONE = new Load(List.of(), Ring.UNSET, "", 0, ByteString.EMPTY);
+
+    private final Records records;
+    private final Timeline timeline;
+    private final CommitState head;
+    private final ResealedDigests digests;
+    private final Rollbacks rollbacks;
+    private final ExpectedReads expected;
+    private final long firstUnseen;
+    private @Nullable WaveField field;
+    private List<Change> recent = List.of();
+
+    Loads(Records records, Timeline timeline, ResealedDigests digests, Rollbacks rollbacks) {
+        this.records = records;
+        this.timeline = timeline;
+        this.head = timeline.head();
+        this.digests = digests;
+        this.rollbacks = rollbacks;
+        this.expected = new ExpectedReads(records, head);
+        Cursor cursor = records.header().getCursor();
+        this.firstUnseen = head.continues(cursor) ? cursor.getSequence() + 1 : 0;
+    }
+
+    ExpectedReads expected() {
+        return expected;
+    }
+
+    /**
+     * Returns the load of a target.
+     *
+     * @param unit see {@link Load#unit}
+     * @param expectsAnew whether its reads have to be expected again, although its node is the same
+     */
+    Load of(TargetState row, @Nullable Carrier old, String unit, boolean expectsAnew) {
+        Inputs stored = inputs(old);
+        boolean isTouched = old != null && old.isTouched();
+        if (!isTouched && (row.isApplied() || row.isDrifted() || isRepeated(row))) {
+            unexpect(row.path(), stored);
+            return NONE;
+        }
+        Result last = records.result(row.path());
+        Result passed =
+                isTouched || stored.getPassed().equals(UNKNOWN) ? stored.getPassed() : applied(row.path(), last);
+        Inputs inputs = Inputs.newBuilder()
+                .setPassed(passed)
+                .setWanted(wanted(
+                        row.path(), passed, last, expectsAnew && !isTouched ? Inputs.getDefaultInstance() : stored))
+                .build();
+        if (old != null
+                && inputs.equals(stored)
+                && (row.isApplied()
+                        || row.isRunning()
+                        || (!row.isInvolved() && old.load().unit().isEmpty()))) {
+            return old.load();
+        }
+        return load(
+                row,
+                old,
+                inputs,
+                unit,
+                old != null && stored.hasPassed() ? old.load().since() : row.since());
+    }
+
+    /** Returns the load of a target whose passed input is not the applied one. */
+    Load since(long since, Result passed, TargetState row) {
+        Carrier old = records.carrier(row.path());
+        return load(
+                row,
+                old,
+                Inputs.newBuilder()
+                        .setPassed(passed)
+                        .setWanted(wanted(row.path(), passed, records.result(row.path()), inputs(old)))
+                        .build(),
+                old == null ? "" : old.load().unit(),
+                since);
+    }
+
+    /** Returns whether a target only needs the input of its last success again, and has the permit for that. */
+    boolean isRepeated(TargetState row) {
+        Result last = row.permit() == Permit.REPEATED ? records.result(row.path()) : null;
+        return last != null
+                && head.isSameFor(row.path(), last)
+                && Records.appliedReads(last).stream().allMatch(head::isSame);
+    }
+
+    private static Result applied(String path, @Nullable Result last) {
+        if (last == null || !last.hasApplied()) {
+            return last == null ? Result.getDefaultInstance() : UNKNOWN;
+        }
+        return Result.newBuilder()
+                .setDigest(last.getFailed() ? REPLACED : last.getDigest())
+                .setApplied(Applied.newBuilder().setCommit(last.getApplied().getCommit()))
+                .addAllReads(Records.appliedReads(last).stream()
+                        .filter(read -> isOutside(read.getRead(), path))
+                        .toList())
+                .build();
+    }
+
+    /** Returns the input of a target before a commit, if the history still has it. */
+    Result before(long sequence, String path) {
+        if (sequence == 0) {
+            return Result.getDefaultInstance(); // the first call of a new reconciler
+        }
+        CommitState state = timeline.at(sequence - 1);
+        List<ReadDigest> reads = Stream.ofNullable(records.result(path))
+                .flatMap(last -> (last.hasApplied() ? Records.appliedReads(last) : last.getReadsList()).stream())
+                .filter(read -> isOutside(read.getRead(), path))
+                .toList();
+        return state == null
+                ? UNKNOWN
+                : InputChanges.inputAt(state, path, reads, digests).build();
+    }
+
+    /** The fields of a target stand for the reads within it. */
+    private static boolean isOutside(String read, String path) {
+        return !read.startsWith(path) || !new Read(read).path().startsWith(ConfigPath.parse(path));
+    }
+
+    private Result wanted(String path, Result passed, @Nullable Result last, Inputs stored) {
+        ByteString digest = head.digest(path);
+        Result.Builder wanted = Result.newBuilder().setDigest(digest);
+        if (digest.isEmpty() || head.isSameFor(digest, passed)) {
+            return wanted.addAllReads(digest.isEmpty() ? List.of() : passed.getReadsList())
+                    .build();
+        }
+        Set<String> reads = new TreeSet<>();
+        for (Result known : List.of(passed, stored.getWanted(), Objects.requireNonNullElse(last, passed))) {
+            if (known.getDigest().equals(digest)) {
+                known.getReadsList().forEach(read -> reads.add(read.getRead()));
+            }
+        }
+        if (!digest.equals(passed.getDigest())
+                && !digest.equals(stored.getWanted().getDigest())) {
+            reads.addAll(head.unlessDamaged(
+                    () -> expected.of(path, last).map(Read::text).toList(), List.of()));
+        }
+        for (String read : reads) {
+            if (isOutside(read, path)) {
+                wanted.addReads(ReadDigest.newBuilder().setRead(read).setDigest(head.digest(new Read(read))));
+            }
+        }
+        return wanted.build();
+    }
+
+    private Load load(TargetState row, @Nullable Carrier old, Inputs inputs, String unit, long since) {
+        String path = row.path();
+        boolean isTouched = old != null && old.isTouched();
+        unexpect(path, inputs(old));
+        if (isTouched
+                || !inputs.getWanted().getDigest().equals(inputs.getPassed().getDigest())) {
+            inputs.getWanted().getReadsList().forEach(read -> records.expect(read.getRead(), path, true));
+        }
+        InputChanges found = new InputChanges(path, inputs.getWanted(), timeline, digests);
+        List<Change> changes = found.since(inputs.getPassed(), () -> passedContent(path, inputs.getPassed(), since));
+        if (!isTouched || !changes.isEmpty()) {
+            changes = asNextCall(row, changes, found);
+        }
+        Map<Long, Change> known = new HashMap<>();
+        Map<Long, Long> batches = new HashMap<>();
+        for (Change change : old == null ? List.<Change>of() : old.changes()) {
+            known.put(change.id(), change);
+            batches.putIfAbsent(change.commit(), change.batch());
+        }
+        List<Change> carried = changes.stream()
+                .map(change -> known.computeIfAbsent(change.id(), id -> {
+                    if (change.kind() == Change.Kind.REPETITION) {
+                        return change;
+                    }
+                    long commit = found.commitOf(change, since, firstUnseen);
+                    // A read that becomes known late has been a part of its commit's roll-out all along.
+                    return change.madeBy(commit, rollbacks.restores(commit, path, change, found))
+                            .inBatch(change.kind() == Change.Kind.READ ? batches.getOrDefault(commit, 0L) : 0);
+                }))
+                .toList();
+        recent = carried.equals(recent) ? recent : carried; // a fleet shares one list
+        return new Load(
+                recent, row.isApplied() && old != null ? old.ring() : ring(path), unit, since, inputs.toByteString());
+    }
+
+    /** A device that comes to a path gets all fields, whatever the device before it had. */
+    private List<Change> asNextCall(TargetState row, List<Change> changes, InputChanges found) {
+        if (row.isRemoved() && !row.move().to().isEmpty()) {
+            return List.of(Change.ofTarget(Change.Kind.DEPARTURE, row.path()));
+        }
+        if (row.isApplied() || row.isRemoved() || (row.hasResult() && !row.isInvolved())) {
+            return changes.isEmpty() && !row.isApplied()
+                    ? List.of(Change.ofTarget(Change.Kind.REPETITION, row.path()))
+                    : changes;
+        }
+        return found.since(Result.getDefaultInstance(), () -> ByteString.EMPTY).stream()
+                .map(change -> change.isOfTarget() && !row.move().from().isEmpty()
+                        ? Change.ofTarget(Change.Kind.ARRIVAL, row.path())
+                        : change)
+                .toList();
+    }
+
+    /** The records have one copy of a target. If a call on trial has replaced the passed one, the history has to tell. */
+    private ByteString passedContent(String path, Result passed, long since) {
+        Result last = records.result(path);
+        if (last != null
+                && passed.hasApplied()
+                && last.getApplied().getCommit().equals(passed.getApplied().getCommit())) {
+            return last.getApplied().getState();
+        }
+        try {
+            CommitState state = since == 0 || passed.equals(UNKNOWN) ? null : timeline.at(since - 1);
+            return state == null || state.era() != head.era() || !state.has(path)
+                    ? ByteString.EMPTY
+                    : digests.at(state, path).content(path);
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return ByteString.EMPTY;
+        }
+    }
+
+    /** Returns the ids of the changes that the reads of a target's last call may have brought. */
+    Set<Long> readByLastCall(String path) {
+        return Stream.ofNullable(records.result(path))
+                .flatMap(last -> last.getReadsList().stream())
+                .map(read -> InputChanges.ofRead(read, head).id())
+                .collect(Collectors.toSet());
+    }
+
+    /** Takes the reads that no call has made out of the index. */
+    void unexpect(Carrier carrier) {
+        if (carrier.changes().stream().anyMatch(change -> change.kind() != Change.Kind.READ)) {
+            unexpect(carrier.path(), inputs(carrier));
+        }
+    }
+
+    private void unexpect(String path, Inputs inputs) {
+        inputs.getWanted().getReadsList().forEach(read -> records.expect(read.getRead(), path, false));
+    }
+
+    /** Returns a load across a change of the schema. A rekeying gives other digests to the same inputs, and must end no halt. */
+    Load resealed(Carrier carrier, Resealer resealer, Cursor earlier) {
+        Inputs.Builder inputs = inputs(carrier).toBuilder();
+        Load old = carrier.load();
+        resealer.translateDigests(carrier.path(), inputs.getWantedBuilder(), firstUnseen - 1, earlier.getEra());
+        if (!inputs.getPassed().equals(UNKNOWN)) {
+            resealer.translateDigests(carrier.path(), inputs.getPassedBuilder(), firstUnseen - 1, earlier.getEra());
+        }
+        // The tree has left the passed input, so the rekeying has not met it. A revert would restore it with the new
+        // sealing.
+        Result passed = inputs(carrier).getPassed();
+        CommitState state = carrier.isTouched() && old.since() > 0 ? timeline.at(old.since() - 1) : null;
+        if (state != null && state.era() == head.era() && state.isSameFor(carrier.path(), passed)) {
+            inputs.setPassed(InputChanges.inputAt(state, carrier.path(), passed.getReadsList(), digests));
+        }
+        return new Load(
+                old.changes(),
+                old.ring(),
+                old.unit(),
+                old.since(),
+                inputs.build().toByteString());
+    }
+
+    Ring ring(String path) {
+        return field().of(path, records);
+    }
+
+    /** A field that the schema has lost stops the waves. An exception would stop rollbacks too. */
+    WaveField field() {
+        if (field == null) {
+            TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
+            var plan = records.header().getStagingBuilder().getPlanBuilder().clearProblem();
+            try {
+                field = new WaveField(records.policy().getWaveBy(), pattern, head);
+            } catch (InvalidPathException e) {
+                plan.setProblem(String.valueOf(e.getMessage()));
+                field = new WaveField("", pattern, head);
+            }
+        }
+        return field;
+    }
+
+    private static Inputs inputs(@Nullable Carrier carrier) {
+        try {
+            return carrier == null
+                    ? Inputs.getDefaultInstance()
+                    : Inputs.parseFrom(carrier.load().inputs());
+        } catch (InvalidProtocolBufferException e) {
+            throw new CorruptObjectException("the inputs of a carrier are malformed: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package io.revtree.internal.workflow.plan;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A target whose wanted input has not passed a wave. Immutable.
+ *
+ * @param sent the changes of the call that is on trial
+ * @param turn the number of the last wave when it began to wait, or of the last one that it entered
+ */
+public record Carrier(
+        String path,
+        Load load,
+        Stage stage,
+        List<Change> sent,
+        @Nullable Failure failure,
+        Presence presence,
+        Invitation invitation,
+        long turn) {
+
+    /**
+     * The facts that follow from the tree.
+     *
+     * @param unit the lowest of the paths that moves connect with the target, which enter a wave together; empty for none
+     * @param since the sequence of the first commit that the target has not passed
+     * @param inputs the digests from which the changes were computed; empty after a pass. The planner does not read them
+     */
+    public record Load(List<Change> changes, Ring ring, String unit, long since, ByteString inputs) {}
+
+    /** The part that a carrier has in the waves. The records store the ordinal. */
+    public enum Stage {
+        WAITING,
+        /** A member of the open wave before its call. */
+        ADMITTED,
+        /** A member whose call runs, is to be repeated, or has not lasted. */
+        CALLED,
+        APPLIED,
+        /** An applied member whose agent has to ask once more. */
+        SUMMONED,
+        /** A call runs outside of the wave, by an invitation. */
+        PROBED,
+        /** Such a call has succeeded, so the target is a member of the next wave. */
+        ARRIVED,
+        /** It needs no wave, and proves nothing. */
+        FREE,
+        FREE_CALLED
+    }
+
+    /** The chance that a call reaches the device. The records store the ordinal. */
+    public enum Presence {
+        PRESENT,
+        /** Its agent has just returned, and may be one that asks only every few minutes. */
+        SPORADIC,
+        ABSENT
+    }
+
+    /** The permission to call a target for which no wave waits. The records store the ordinal. */
+    public enum Invitation {
+        NONE,
+        /** More targets are invited than its changes have room for, so it needs one of {@link Board#seats}. */
+        SCARCE,
+        OPEN
+    }
+
+    public List<Change> changes() {
+        return load.changes;
+    }
+
+    public Ring ring() {
+        return load.ring;
+    }
+
+    public boolean isMember() {
+        return stage == Stage.ADMITTED || stage == Stage.CALLED || stage == Stage.APPLIED || stage == Stage.SUMMONED;
+    }
+
+    public boolean isFree() {
+        return stage == Stage.FREE || stage == Stage.FREE_CALLED;
+    }
+
+    public boolean isAbsent() {
+        return presence == Presence.ABSENT;
+    }
+
+    /** Returns whether a call has begun that has no verdict yet. */
+    public boolean isOnTrial() {
+        return stage != Stage.WAITING && stage != Stage.ADMITTED && stage != Stage.FREE;
+    }
+
+    /** Returns whether the device may have another input than the passed one. */
+    public boolean isTouched() {
+        return failure != null || isOnTrial();
+    }
+
+    public boolean isTolerated() {
+        return failure != null && failure.holdsNothing();
+    }
+
+    /** Returns whether the target has to pass a wave of its own before the others go on. */
+    public boolean isSuspect() {
+        return failure != null
+                && !failure.holdsNothing()
+                && !isFree()
+                && (failure.cause() != Failure.Cause.INTERRUPTED
+                        || !unresolved().isEmpty());
+    }
+
+    public boolean hasFailed(Failure.Cause cause) {
+        return failure != null && failure.cause() == cause;
+    }
+
+    boolean weighs(Failure.Weight weight) {
+        return failure != null && failure.weight() == weight;
+    }
+
+    public List<Change> failedWith() {
+        return failure == null ? List.of() : failure.changes();
+    }
+
+    /** Returns the changes that it has failed with, and still carries. */
+    public List<Change> unresolved() {
+        if (failure == null) {
+            return List.of();
+        }
+        Set<Long> failed = Change.ids(failure.changes());
+        return changes().stream().filter(change -> failed.contains(change.id())).toList();
+    }
+
+    /** Returns the changes with which it takes part in a wave, or has last failed. */
+    public List<Change> tried() {
+        return isOnTrial() ? sent : stage == Stage.ADMITTED ? changes() : failedWith();
+    }
+
+    boolean carriesAll(List<Change> some) {
+        return some.equals(changes()) || Change.ids(changes()).containsAll(Change.ids(some));
+    }
+
+    boolean carriesOnly(List<Change> some) {
+        return some.equals(changes()) || Change.ids(some).containsAll(Change.ids(changes()));
+    }
+
+    /** Returns false for the old path of a move, which is not a device of its own. */
+    public boolean counts() {
+        return changes().size() != 1 || changes().get(0).kind() != Change.Kind.DEPARTURE;
+    }
+
+    public Carrier with(Load other) {
+        return new Carrier(path, other, stage, sent, failure, presence, invitation, turn);
+    }
+
+    Carrier with(Presence other) {
+        return new Carrier(path, load, stage, sent, failure, other, invitation, turn);
+    }
+
+    Carrier with(Invitation other) {
+        return new Carrier(path, load, stage, sent, failure, presence, other, turn);
+    }
+
+    Carrier failed(@Nullable Failure other) {
+        return new Carrier(path, load, stage, sent, other, presence, invitation, turn);
+    }
+
+    public Carrier at(Stage other, List<Change> called) {
+        return new Carrier(path, load, other, called, failure, presence, invitation, turn);
+    }
+
+    Carrier waiting() {
+        return at(Stage.WAITING, List.of()).with(Invitation.NONE);
+    }
+
+    Carrier entering(long wave) {
+        return new Carrier(
+                path,
+                load,
+                stage == Stage.ARRIVED ? Stage.APPLIED : Stage.ADMITTED,
+                sent,
+                failure,
+                presence,
+                Invitation.NONE,
+                wave);
+    }
+
+    /** Returns the carrier as it leaves a trial without a verdict. An earlier failure keeps its cause and its weight. */
+    Carrier interrupted(long wave) {
+        if (!isOnTrial()) {
+            return waiting();
+        }
+        return waiting()
+                .failed(
+                        failure == null
+                                ? new Failure(Failure.Cause.INTERRUPTED, Failure.Weight.SUSPECT, sent, wave)
+                                : new Failure(failure.cause(), failure.weight(), sent, failure.wave()));
+    }
+
+    /** Returns the carrier with an edit of all the changes that it names. */
+    Carrier mapped(UnaryOperator<Change> edit, long since) {
+        UnaryOperator<List<Change>> all =
+                list -> list.isEmpty() ? list : list.stream().map(edit).toList();
+        return with(new Load(all.apply(changes()), load.ring, load.unit, since, load.inputs))
+                .at(stage, all.apply(sent))
+                .failed(
+                        failure == null
+                                ? null
+                                : new Failure(
+                                        failure.cause(),
+                                        failure.weight(),
+                                        all.apply(failure.changes()),
+                                        failure.wave()));
+    }
+}

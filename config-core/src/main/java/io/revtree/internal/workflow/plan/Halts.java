@@ -1,0 +1,185 @@
+package io.revtree.internal.workflow.plan;
+
+import io.revtree.internal.workflow.plan.Carrier.Invitation;
+import io.revtree.internal.workflow.plan.Carrier.Stage;
+import io.revtree.internal.workflow.plan.Failure.Cause;
+import io.revtree.internal.workflow.plan.Failure.Weight;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The beginnings and ends of the halts on a board. Not thread-safe. */
+record Halts(Board board, WaveRules rules) {
+
+    /**
+     * Halts for the failures of the last wave that are not tolerated. Besides their number, this needs another target that has succeeded, or
+     * still may, with each change that they share: the tolerance must not let a bad value try one canary after another.
+     */
+    void judge() {
+        List<Carrier> staged = board.staged();
+        List<Carrier> tolerated = staged.stream()
+                .filter(carrier -> carrier.weighs(Weight.TOLERATED))
+                .toList();
+        List<Carrier> fresh = tolerated.stream()
+                .filter(carrier -> !carrier.isOnTrial()
+                        && Objects.requireNonNull(carrier.failure()).wave() == board.lastWave)
+                .toList();
+        if (fresh.isEmpty()) {
+            return;
+        }
+        Map<Long, Long> failures = count(tolerated.stream().map(Carrier::failedWith));
+        Map<Long, Long> carriers = count(staged.stream().map(Carrier::changes));
+        Map<Long, Long> successes =
+                count(staged.stream().filter(Carrier::isMember).map(Carrier::tried));
+        board.proofs.counts().forEach((key, count) -> successes.merge(key, count, Long::sum));
+        Predicate<Long> succeeds = key -> successes.getOrDefault(key, 0L) > 0;
+        ToLongFunction<Carrier> failed = carrier -> Change.sizedKeys(carrier.failedWith()).stream()
+                .mapToLong(key -> failures.getOrDefault(key, 0L))
+                .max()
+                .orElse(0);
+        Map<Set<String>, List<Carrier>> byPlaces = new LinkedHashMap<>();
+        for (Carrier carrier : fresh) {
+            Set<Long> keys = Change.sizedKeys(carrier.failedWith());
+            if (failed.applyAsLong(carrier) > rules.tolerance()
+                    || keys.stream().noneMatch(succeeds)
+                    || keys.stream().anyMatch(key -> carriers.getOrDefault(key, 0L) > 1 && !succeeds.test(key))) {
+                byPlaces.computeIfAbsent(places(carrier.failedWith()), first -> new ArrayList<>())
+                        .add(carrier);
+            }
+        }
+        byPlaces.values().forEach(group -> {
+            Cause cause =
+                    group.stream().anyMatch(carrier -> carrier.hasFailed(Cause.LATE)) ? Cause.LATE : Cause.REFUSED;
+            begin(
+                    group,
+                    cause,
+                    reason(cause, group.stream().mapToLong(failed).max().orElseThrow()),
+                    "");
+        });
+    }
+
+    private String reason(Cause cause, long failed) {
+        return failed <= rules.tolerance()
+                ? "no target of the wave was applied with this change"
+                : failed + (failed == 1 ? " target" : " targets") + " failed"
+                        + (cause == Cause.LATE ? " or took more than " + rules.timeout() : "");
+    }
+
+    private static Map<Long, Long> count(Stream<List<Change>> carried) {
+        Map<Long, Long> counts = new HashMap<>();
+        carried.forEach(changes -> Change.sizedKeys(changes).forEach(key -> counts.merge(key, 1L, Long::sum)));
+        return counts;
+    }
+
+    private static Set<String> places(List<Change> changes) {
+        return Change.own(changes).stream().map(Change::place).collect(Collectors.toSet());
+    }
+
+    /** Begins a halt for failed carriers, which become suspects. */
+    void begin(List<Carrier> failed, Cause cause, String reason, String error) {
+        for (Carrier carrier : failed) {
+            board.put(carrier.failed(Objects.requireNonNull(carrier.failure())
+                    .weighing(carrier.carriesAll(carrier.failedWith()) ? Weight.SUSPECT : Weight.CORRECTED)));
+        }
+        add(failed.stream().map(Carrier::failedWith), failed.stream().map(Carrier::path), cause, reason, error);
+    }
+
+    /** Begins a halt for the changes of a batch that only an admin ends. The targets that have them can still be corrected. */
+    void stop(long batch, String reason) {
+        UnaryOperator<List<Change>> own = changes ->
+                changes.stream().filter(change -> change.batch() == batch).toList();
+        List<Carrier> carriers = board.staged().stream()
+                .filter(carrier -> !own.apply(carrier.changes()).isEmpty())
+                .toList();
+        List<List<Change>> changes =
+                carriers.stream().map(Carrier::changes).map(own).toList();
+        Stream<String> passed = board.proofs.targetsWith(
+                changes.stream().flatMap(List::stream).map(Change::batchGroup).collect(Collectors.toSet()));
+        if (!carriers.isEmpty()
+                && board.halts.values().stream()
+                        .noneMatch(halt -> halt.isStop() && halt.batches().contains(batch))) {
+            add(
+                    changes.stream(),
+                    Stream.concat(
+                            passed, carriers.stream().filter(Carrier::isTouched).map(Carrier::path)),
+                    Cause.INTERRUPTED,
+                    reason,
+                    "");
+        }
+    }
+
+    private void add(Stream<List<Change>> carried, Stream<String> paths, Cause cause, String reason, String error) {
+        Map<Long, Change> changes = new TreeMap<>();
+        Set<String> places = new TreeSet<>();
+        Set<String> targets = paths.collect(Collectors.toCollection(TreeSet::new));
+        carried.forEach(each -> {
+            each.forEach(change -> changes.putIfAbsent(change.id(), change));
+            places.addAll(places(each));
+        });
+        // The failures of one wave in one place share a halt. Two halts would each hold the correction of the other.
+        Halt same = board.halts.values().stream()
+                .filter(halt -> cause != Cause.INTERRUPTED
+                        && !halt.isStop()
+                        && halt.wave() == board.lastWave
+                        && !Collections.disjoint(halt.places(), places))
+                .findFirst()
+                .orElse(null);
+        if (same != null) {
+            changes.putAll(same.changes());
+            places.addAll(same.places());
+            targets.addAll(same.targets());
+        }
+        long number = same == null ? ++board.lastHalt : same.number();
+        board.halts.put(number, new Halt(number, board.lastWave, cause, reason, error, changes, places, targets));
+        board.needsReview = true;
+        board.isChosen = false;
+    }
+
+    /** Ends some halts, and returns whether there were any. */
+    boolean end(Predicate<Halt> isOver) {
+        List<Halt> over = board.halts.values().stream().filter(isOver).toList();
+        over.forEach(halt -> board.halts.remove(halt.number()));
+        board.isChosen &= over.isEmpty();
+        return !over.isEmpty();
+    }
+
+    /** Ends the halts and trials whose changes are gone, and takes back the permissions that a halt or a suspect has overtaken. */
+    void review() {
+        Set<Long> carried = board.carriedKeys();
+        end(halt -> !halt.isStop() && !carried.containsAll(halt.changes().keySet()));
+        List<Carrier> staged = board.staged();
+        Holds holds = new Holds(staged, board.halts.values(), rules);
+        for (Carrier carrier : staged) {
+            boolean isVoid = switch (carrier.stage()) {
+                case ADMITTED ->
+                    holds.halt(carrier) != null
+                            || (!carrier.isSuspect()
+                                    && holds.suspect(carrier) != null
+                                    && carrier.load().unit().isEmpty());
+                case CALLED, APPLIED, SUMMONED, ARRIVED ->
+                    carrier.sent().stream().noneMatch(change -> carried.contains(change.id()));
+                case WAITING, PROBED, FREE, FREE_CALLED -> false;
+            };
+            if (isVoid) {
+                board.put(carrier.interrupted(board.lastWave));
+            } else if (carrier.invitation() != Invitation.NONE
+                    && carrier.stage() != Stage.ARRIVED
+                    && (!holds.allowsProbe(carrier) || holds.suspect(carrier) != null)) {
+                board.put(carrier.with(Invitation.NONE));
+            }
+        }
+        board.needsReview = false;
+    }
+}

@@ -1,0 +1,490 @@
+package io.revtree.internal.workflow.plan;
+
+import com.google.protobuf.ByteString;
+import io.revtree.internal.workflow.plan.Carrier.Invitation;
+import io.revtree.internal.workflow.plan.Carrier.Load;
+import io.revtree.internal.workflow.plan.Carrier.Presence;
+import io.revtree.internal.workflow.plan.Carrier.Stage;
+import io.revtree.internal.workflow.plan.Failure.Cause;
+import io.revtree.internal.workflow.plan.Failure.Weight;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events of roll-outs, as edits of a {@link Board}. The events of one target read no other carrier; {@link #settle} draws the
+ * conclusions from a series of them. Not thread-safe.
+ */
+public final class Planner {
+
+    private final Board board;
+    private final WaveRules rules;
+    private final Batch.Start start;
+    private final Consumer<Carrier> onPass;
+    private final Halts halts;
+    private final List<String> unjudged = new ArrayList<>();
+
+    /** @param onPass gets each carrier whose last call has become its passed input. The caller then says again what it {@link #wants} */
+    public Planner(Board board, WaveRules rules, Batch.Start start, Consumer<Carrier> onPass) {
+        this.board = board;
+        this.rules = rules;
+        this.start = start;
+        this.onPass = onPass;
+        this.halts = new Halts(board, rules);
+    }
+
+    // The events of one target
+
+    /**
+     * Sets the changes that a target carries; none if it wants its passed input.
+     *
+     * @param isMended whether the new ones are from a commit that has touched only failed targets
+     */
+    public void wants(String path, Load load, boolean isMended) {
+        Carrier old = board.carriers.get(path);
+        Carrier next = old != null
+                ? old.with(load)
+                : new Carrier(
+                        path, load, Stage.WAITING, List.of(), null, Presence.PRESENT, Invitation.NONE, board.lastWave);
+        if (load.changes().isEmpty() && !next.isTouched()) {
+            board.put(path, null);
+        } else if (load.changes().stream().allMatch(Change::isRestored)
+                || (old != null && old.isFree() && next.carriesOnly(old.changes()))) {
+            board.put(freed(next));
+        } else if (old == null || (next.carriesAll(old.changes()) && next.carriesOnly(old.changes()))) {
+            board.put(next);
+        } else {
+            Carrier changed =
+                    (isMended || !next.carriesAll(next.failedWith()) ? corrected(next) : next).with(Invitation.NONE);
+            board.put(
+                    switch (old.stage()) {
+                        case ADMITTED, FREE -> changed.waiting();
+                        case FREE_CALLED -> changed.at(Stage.PROBED, old.sent());
+                        case WAITING, CALLED, APPLIED, SUMMONED, PROBED, ARRIVED -> changed;
+                    });
+        }
+    }
+
+    /** A tolerated device that has refused a value is sound without it. A tolerated one that never answered stays out of the waves. */
+    private static Carrier corrected(Carrier carrier) {
+        Failure failure = carrier.failure();
+        if (failure == null || (failure.holdsNothing() && failure.cause() != Cause.REFUSED)) {
+            return carrier;
+        }
+        return carrier.failed(
+                failure.holdsNothing()
+                        ? new Failure(Cause.INTERRUPTED, Weight.CORRECTED, List.of(), failure.wave())
+                        : failure.weighing(Weight.CORRECTED));
+    }
+
+    private Carrier freed(Carrier carrier) {
+        return carrier.isFree() ? carrier : carrier.interrupted(board.lastWave).at(Stage.FREE, List.of());
+    }
+
+    /** Sets the presence of a target. A late one that still wants its changes has returned only when it has them. */
+    public void sighted(String path, Presence presence) {
+        edit(path, old -> {
+            if (old.presence() == presence) {
+                return old;
+            }
+            if (old.isAbsent() && old.hasFailed(Cause.LATE) && (old.isFree() || old.weighs(Weight.CORRECTED))) {
+                retry(path::equals);
+            }
+            return (presence == Presence.ABSENT && old.stage() == Stage.ADMITTED ? old.waiting() : old).with(presence);
+        });
+    }
+
+    /** Notes that a call with the wanted input begins. */
+    public void called(String path) {
+        edit(path, old -> {
+            board.seats -= old.stage() == Stage.WAITING && old.invitation() == Invitation.SCARCE ? 1 : 0;
+            return old.at(
+                    old.isFree() ? Stage.FREE_CALLED : old.isMember() ? Stage.CALLED : Stage.PROBED, old.changes());
+        });
+    }
+
+    /** Adds the changes to a call that only its reads have revealed. */
+    public void sentAlso(String path, Set<Long> ids) {
+        edit(
+                path,
+                old -> !old.isOnTrial()
+                        ? old
+                        : old.at(
+                                old.stage(),
+                                Stream.concat(
+                                                old.sent().stream(),
+                                                old.changes().stream().filter(change -> ids.contains(change.id())))
+                                        .distinct()
+                                        .toList()));
+    }
+
+    /** Notes that the last call has succeeded. */
+    public void applied(String path) {
+        edit(path, old -> switch (old.stage()) {
+            case CALLED -> old.at(Stage.APPLIED, old.sent());
+            case PROBED -> old.sent().isEmpty() ? passed(old) : arrived(old, old.sent());
+            case FREE_CALLED -> passed(old);
+            case WAITING, ADMITTED, APPLIED, SUMMONED, ARRIVED, FREE -> old;
+        });
+    }
+
+    /** Notes that the last call has failed permanently. A tolerated device refuses its old value with each new change, which says nothing. */
+    public void refused(String path) {
+        edit(path, old -> switch (old.stage()) {
+            case CALLED -> failed(old, Cause.REFUSED, old.sent());
+            case PROBED ->
+                old.isTolerated() && old.hasFailed(Cause.REFUSED)
+                        ? unseated(old)
+                        : failed(old, Cause.REFUSED, old.sent());
+            case FREE_CALLED -> accepted(old, Cause.REFUSED).at(Stage.FREE, List.of());
+            case WAITING, ADMITTED, APPLIED, SUMMONED, ARRIVED, FREE -> old;
+        });
+    }
+
+    /** Notes that no call for the wanted input has reached the device. */
+    public void unreached(String path) {
+        edit(path, old -> switch (old.stage()) {
+            case CALLED -> old.waiting();
+            case PROBED -> unseated(old);
+            case FREE_CALLED -> old.at(Stage.FREE, List.of());
+            case WAITING, ADMITTED, APPLIED, SUMMONED, ARRIVED, FREE -> old;
+        });
+    }
+
+    /** Notes that the device lacks the wanted input, and that no call runs. A member keeps its place for any part of its changes. */
+    public void lacks(String path) {
+        edit(path, old -> switch (old.stage()) {
+            case CALLED, APPLIED, SUMMONED -> {
+                if (!old.carriesOnly(old.sent())) {
+                    yield old.stage() == Stage.CALLED ? old.interrupted(board.lastWave) : old;
+                }
+                yield old.carriesAll(old.sent())
+                        ? old.at(Stage.CALLED, old.sent())
+                        : old.interrupted(board.lastWave).entering(board.lastWave);
+            }
+            case PROBED ->
+                old.isTolerated() || old.hasFailed(Cause.LATE) ? unseated(old) : old.interrupted(board.lastWave);
+            case FREE_CALLED -> accepted(old, Cause.LATE).at(Stage.FREE, List.of());
+            case WAITING, ADMITTED, ARRIVED, FREE -> old;
+        });
+    }
+
+    /** Notes that the device has the wanted input, so that no call will follow. */
+    public void has(String path) {
+        edit(path, old -> switch (old.stage()) {
+            case ADMITTED, CALLED -> old.at(Stage.APPLIED, old.changes());
+            case WAITING, PROBED ->
+                !old.isAbsent() && (old.hasFailed(Cause.LATE) || old.invitation() != Invitation.NONE)
+                        ? arrived(old, old.changes())
+                        : old;
+            case FREE, FREE_CALLED -> passed(old.at(Stage.FREE_CALLED, old.changes()));
+            case APPLIED, SUMMONED, ARRIVED -> old;
+        });
+    }
+
+    /** Notes that the agent of a summoned member has asked. */
+    public void answered(String path) {
+        edit(path, old -> old.stage() == Stage.SUMMONED ? old.at(Stage.APPLIED, old.sent()) : old);
+    }
+
+    /** Fails a target whose device has undone its last call, even if that has passed. */
+    public void fellBack(String path) {
+        board.proofs.retract(path::equals);
+        // The last choice may have relied on its proof.
+        board.staged().stream()
+                .filter(carrier -> !carrier.isOnTrial())
+                .forEach(carrier -> board.put(carrier.waiting()));
+        edit(
+                path,
+                old -> old.isFree() ? old : failed(old, Cause.REFUSED, old.isOnTrial() ? old.sent() : old.changes()));
+    }
+
+    /** Takes over a failure that the planner has not seen. */
+    public void hadFailed(String path, Cause cause, Weight weight, Predicate<Change> wasSent) {
+        edit(
+                path,
+                old -> old.failed(new Failure(
+                        cause, weight, old.changes().stream().filter(wasSent).toList(), board.lastWave)));
+    }
+
+    /** Lets a target have its present changes without a wave. */
+    public void free(String path) {
+        edit(path, this::freed);
+    }
+
+    private void edit(String path, Function<Carrier, @Nullable Carrier> edit) {
+        Carrier old = board.carriers.get(path);
+        if (old != null) {
+            board.put(path, edit.apply(old));
+        }
+    }
+
+    private Carrier arrived(Carrier carrier, List<Change> sent) {
+        if (carrier.hasFailed(Cause.LATE)) {
+            retry(carrier.path()::equals);
+        }
+        return carrier.at(Stage.ARRIVED, sent);
+    }
+
+    private Carrier unseated(Carrier probed) {
+        board.seats += probed.invitation() == Invitation.SCARCE ? 1 : 0;
+        return probed.at(Stage.WAITING, List.of());
+    }
+
+    private Carrier failed(Carrier carrier, Cause cause, List<Change> changes) {
+        if (changes.isEmpty()) {
+            return accepted(carrier, cause); // a failure with the passed input blames no change
+        }
+        unjudged.add(carrier.path());
+        return carrier.waiting().failed(new Failure(cause, Weight.TOLERATED, changes, board.lastWave));
+    }
+
+    private Carrier accepted(Carrier carrier, Cause cause) {
+        return carrier.waiting().failed(new Failure(cause, Weight.ACCEPTED, carrier.tried(), board.lastWave));
+    }
+
+    /** Returns the carrier of the changes that have come since the call; null for none. */
+    private @Nullable Carrier passed(Carrier carrier) {
+        onPass.accept(carrier);
+        if (carrier.carriesOnly(carrier.tried())) {
+            return null;
+        }
+        Set<Long> done = Change.ids(carrier.tried());
+        Load old = carrier.load();
+        return carrier.waiting()
+                .failed(null)
+                .with(new Load(
+                        old.changes().stream()
+                                .filter(change -> !done.contains(change.id()))
+                                .toList(),
+                        old.ring(),
+                        old.unit(),
+                        old.since(),
+                        ByteString.EMPTY));
+    }
+
+    // The events of waves
+
+    /** Begins and ends the halts that follow from the events so far. */
+    public void settle() {
+        if (!unjudged.isEmpty()) {
+            countFailures();
+            halts.judge();
+        }
+        if (board.needsReview) {
+            halts.review();
+        }
+    }
+
+    private List<Carrier> countFailures() {
+        Supplier<Stream<Carrier>> failed = () -> unjudged.stream()
+                .distinct()
+                .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
+                .filter(carrier -> carrier.failure() != null);
+        board.beginBatches(failed.get().flatMap(carrier -> carrier.failedWith().stream()), start);
+        List<Carrier> counted = failed.get().toList();
+        board.tally(counted, false);
+        unjudged.clear();
+        return counted;
+    }
+
+    /** Chooses the next wave and the invitations, unless a wave is open or the last choice stands.  */
+    public void openWave() {
+        if (board.members > 0 || board.isChosen) {
+            return;
+        }
+        // No wave would time out for a target that has fallen silent after an interrupted trial.
+        board.staged().stream()
+                .filter(carrier -> carrier.isAbsent()
+                        && carrier.hasFailed(Cause.INTERRUPTED)
+                        && carrier.isSuspect()
+                        && !carrier.isOnTrial())
+                .forEach(carrier -> board.put(failed(carrier, Cause.LATE, carrier.unresolved())));
+        countFailures();
+        halts.judge();
+        settle();
+        if (!board.proofs.cohorts().isEmpty()) {
+            board.proofs.update(Map.of(), board.carriedKeys());
+        }
+        List<Carrier> staged = board.staged();
+        WaveChoice choice = new WaveChoice(staged, board.proofs.counts(), board.halts.values(), rules);
+        for (Carrier carrier : staged) {
+            Invitation invitation = choice.invitations.getOrDefault(carrier.path(), Invitation.NONE);
+            if (invitation != carrier.invitation()) {
+                board.put(carrier.with(invitation));
+            }
+        }
+        board.lastWave += choice.members.isEmpty() ? 0 : 1;
+        choice.members.forEach(member -> board.put(member.entering(board.lastWave)));
+        board.beginBatches(
+                choice.members.stream()
+                        .flatMap(member -> (member.isOnTrial() ? member.sent() : member.changes()).stream()),
+                start);
+        board.forgetBatches();
+        board.seats = choice.seats;
+        board.isChosen = true;
+    }
+
+    /** Makes the wave wait for a sign of life from some applied members, and returns their paths. */
+    public List<String> summon(Predicate<Carrier> members) {
+        List<Carrier> summoned = board.wave().stream()
+                .filter(member -> member.stage() == Stage.APPLIED && members.test(member))
+                .toList();
+        summoned.forEach(member -> board.put(member.at(Stage.SUMMONED, member.sent())));
+        return summoned.stream().map(Carrier::path).toList();
+    }
+
+    /** Ends the wait for the members that are not applied, and returns them. Those that were called have failed. */
+    public List<Carrier> timeOut() {
+        List<Carrier> late = board.wave().stream()
+                .filter(member -> member.stage() != Stage.APPLIED)
+                .toList();
+        late.forEach(
+                member -> board.put(member.isOnTrial() ? failed(member, Cause.LATE, member.sent()) : member.waiting()));
+        return late;
+    }
+
+    /**
+     * Ends the wave, and returns whether it had an applied member.
+     *
+     * @param error that of its check; null if it passes
+     */
+    public boolean closeWave(@Nullable String error) {
+        timeOut();
+        settle();
+        List<Carrier> applied = board.wave();
+        if (error == null) {
+            Map<String, List<Change>> proved = new LinkedHashMap<>();
+            // A target that was mended alone says nothing about the others.
+            applied.stream()
+                    .filter(member -> member.failure() == null
+                            || board.halts.values().stream()
+                                    .noneMatch(halt ->
+                                            !halt.isStop() && halt.targets().contains(member.path())))
+                    .forEach(member -> proved.put(member.path(), member.sent()));
+            board.tally(applied, true);
+            applied.forEach(member -> board.put(member.path(), passed(member)));
+            board.proofs.update(proved, board.carriedKeys());
+        } else if (!applied.isEmpty()) {
+            applied.forEach(member -> board.put(failed(member, Cause.CHECK, member.sent())));
+            halts.begin(countFailures(), Cause.CHECK, "the check failed", error);
+        }
+        return !applied.isEmpty();
+    }
+
+    /** Lets all changes begin anew with a first wave, since the calls so far prove nothing. Halts stay. */
+    public void restart() {
+        board.proofs.retract(path -> true);
+        board.staged().forEach(carrier -> board.put(carrier.interrupted(board.lastWave)));
+        board.isChosen = false;
+    }
+
+    /** Forgets the sequences of commits, which mean nothing on a branch that was reset. */
+    public void forgetCommits() {
+        List.copyOf(board.carriers.values())
+                .forEach(carrier -> board.put(carrier.mapped(change -> change.madeBy(0, false), 0)));
+    }
+
+    /** Replaces the texts that may quote a value, which has become a secret. */
+    public void forgetTexts(String replacement) {
+        Map.copyOf(board.halts)
+                .forEach((number, old) -> board.halts.put(
+                        number,
+                        new Halt(
+                                number,
+                                old.wave(),
+                                old.cause(),
+                                old.reason(),
+                                old.error().isEmpty() ? "" : replacement,
+                                old.changes(),
+                                old.places(),
+                                old.targets())));
+        Map.copyOf(board.batches)
+                .forEach((number, old) -> board.batches.put(
+                        number,
+                        new Batch(
+                                number,
+                                old.start(),
+                                old.waves().stream()
+                                        .map(wave -> new Batch.Tally(wave.wave(), wave.passed(), wave.failed(), ""))
+                                        .toList())));
+    }
+
+    // The requests of operators
+
+    /** Ends the halts that some targets have caused. Their suspects go first. */
+    public void retry(Predicate<String> targets) {
+        halts.end(halt -> !halt.isStop() && halt.targets().stream().anyMatch(targets));
+    }
+
+    /** Ends all halts, also those of admins. */
+    public void endHalts() {
+        halts.end(halt -> true);
+    }
+
+    /** Gives a batch to some changes of some targets before any wave does, with a number if that is still free. */
+    public void beginBatches(long number, List<String> paths, Predicate<Change> isOwn) {
+        board.lastBatch = Math.max(board.lastBatch, number - 1);
+        board.beginBatches(
+                paths.stream()
+                        .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
+                        .flatMap(carrier -> carrier.changes().stream())
+                        .filter(isOwn),
+                start);
+    }
+
+    /** Takes over a halt of targets that {@link #hadFailed}. */
+    public void hadHalted(List<String> paths, Cause cause, String reason, String error) {
+        unjudged.addAll(paths);
+        List<Carrier> failed = countFailures().stream()
+                .filter(carrier -> !carrier.failedWith().isEmpty())
+                .toList();
+        if (!failed.isEmpty()) {
+            halts.begin(failed, cause, reason, error);
+        }
+    }
+
+    public void stop(long batch, String reason) {
+        halts.stop(batch, reason);
+    }
+
+    /**
+     * Ends the halts of a batch, and counts its members and suspects as passed. Their changes of other batches get no proof from this.
+     *
+     * @return false if the batch has none of these
+     */
+    public boolean skip(long batch) {
+        Map<String, List<Change>> proved = new LinkedHashMap<>();
+        List<Carrier> members = new ArrayList<>();
+        for (Carrier carrier : board.staged()) {
+            List<Change> own = carrier.tried().stream()
+                    .filter(change -> change.batch() == batch)
+                    .toList();
+            if (!own.isEmpty() && (carrier.isMember() || carrier.isSuspect())) {
+                boolean isApplied = carrier.isMember()
+                        ? carrier.stage() == Stage.APPLIED || carrier.stage() == Stage.SUMMONED
+                        : carrier.hasFailed(Cause.CHECK);
+                proved.put(carrier.path(), own);
+                if (carrier.isMember()) {
+                    members.add(carrier);
+                }
+                board.put(
+                        carrier.path(),
+                        isApplied
+                                ? passed(carrier)
+                                : accepted(carrier, carrier.hasFailed(Cause.REFUSED) ? Cause.REFUSED : Cause.LATE));
+            }
+        }
+        board.tally(members, true);
+        board.proofs.update(proved, board.carriedKeys());
+        return halts.end(halt -> halt.batches().contains(batch)) || !proved.isEmpty();
+    }
+}

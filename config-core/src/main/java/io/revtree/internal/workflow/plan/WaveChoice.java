@@ -1,0 +1,237 @@
+package io.revtree.internal.workflow.plan;
+
+import io.revtree.internal.workflow.plan.Carrier.Invitation;
+import io.revtree.internal.workflow.plan.Carrier.Presence;
+import io.revtree.internal.workflow.plan.Carrier.Stage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The next wave, as a pure function of the carriers, the proofs, the halts and the rules. The room that its members leave goes to the
+ * targets for which no wave must wait, as invitations.
+ */
+final class WaveChoice {
+
+    /** Any removal may wipe the device of an addition, so removals go first among equals. */
+    private static final Comparator<Carrier> LONGEST_WAIT = Comparator.comparingLong(Carrier::turn)
+            .thenComparingLong(carrier -> carrier.load().since())
+            .thenComparing(Carrier::ring)
+            .thenComparing(carrier ->
+                    carrier.changes().isEmpty() || carrier.changes().get(0).kind() != Change.Kind.REMOVAL)
+            .thenComparing(Carrier::path);
+
+    /** One target, or those that moves connect. */
+    private record Unit(List<Carrier> carriers) {
+        Ring ring() {
+            return carriers.get(0).ring();
+        }
+
+        boolean all(Predicate<Carrier> condition) {
+            return carriers.size() == 1
+                    ? condition.test(carriers.get(0))
+                    : carriers.stream().allMatch(condition);
+        }
+
+        boolean any(Predicate<Carrier> condition) {
+            return !all(condition.negate());
+        }
+    }
+
+    final List<Carrier> members = new ArrayList<>();
+    final Map<String, Invitation> invitations = new HashMap<>();
+    long seats = WaveSizes.UNLIMITED;
+
+    private final Holds holds;
+
+    /** The places that the wave has left, for the keys that have more carriers than places. */
+    private final Map<Long, Long> room = new HashMap<>();
+
+    /** @param staged the carriers, of which none is a member or free */
+    WaveChoice(List<Carrier> staged, Map<Long, Long> proofs, Collection<Halt> halts, WaveRules rules) {
+        holds = new Holds(staged, halts, rules);
+        measureRoom(staged, proofs, rules.sizes());
+        List<Carrier> early = staged.stream().filter(Carrier::isOnTrial).toList();
+        early.forEach(carrier -> take(Change.sizedKeys(carrier.sent())));
+        List<Carrier> arrived = early.stream()
+                .filter(carrier -> carrier.stage() == Stage.ARRIVED)
+                .toList();
+        arrived.stream()
+                .filter(carrier -> carrier.ring().equals(arrived.get(0).ring()))
+                .forEach(members::add);
+
+        List<Unit> ready = readyUnits(staged);
+        List<Unit> candidates = candidates(ready);
+        Ring ring = Stream.concat(
+                        candidates.stream().map(Unit::ring), early.stream().map(Carrier::ring))
+                .findFirst()
+                .orElse(null);
+        if (early.stream().allMatch(carrier -> carrier.ring().equals(ring))) {
+            // A device that an earlier value has touched is the canary of the next one too.
+            candidates.stream()
+                    .filter(unit -> unit.ring().equals(ring))
+                    .sorted(Comparator.comparing(unit -> !unit.any(Carrier::isTouched)))
+                    .forEach(this::admit);
+            invite(ready.stream()
+                    .filter(unit -> (ring == null || unit.ring().equals(ring)) && !unit.all(this::isAwaitable))
+                    .toList());
+        }
+    }
+
+    private void measureRoom(List<Carrier> staged, Map<Long, Long> proofs, WaveSizes sizes) {
+        Map<Long, Long> waiting = new HashMap<>();
+        staged.stream()
+                .collect(Collectors.groupingBy(
+                        carrier -> carrier.weighs(Failure.Weight.ACCEPTED) ? untried(carrier) : carrier.changes(),
+                        Collectors.counting()))
+                .forEach((changes, count) ->
+                        Change.sizedKeys(changes).forEach(key -> waiting.merge(key, count, Long::sum)));
+        // A device keeps the change of its running call, even if the tree has taken it away.
+        for (Carrier carrier : staged) {
+            if (!carrier.sent().isEmpty()) {
+                Set<Long> lost = Change.sizedKeys(carrier.sent());
+                lost.removeAll(Change.sizedKeys(carrier.changes()));
+                lost.forEach(key -> waiting.merge(key, 1L, Long::sum));
+            }
+        }
+        waiting.forEach((key, count) -> {
+            long places = count == 1 ? WaveSizes.UNLIMITED : sizes.room(proofs.getOrDefault(key, 0L), count);
+            if (places != WaveSizes.UNLIMITED) {
+                room.put(key, places);
+            }
+        });
+    }
+
+    private static List<Change> untried(Carrier carrier) {
+        Set<Long> failed = Change.ids(carrier.failedWith());
+        return carrier.changes().stream()
+                .filter(change -> !failed.contains(change.id()))
+                .toList();
+    }
+
+    /** Returns the units that only the sizes may hold, the longest waiting first. */
+    private List<Unit> readyUnits(List<Carrier> staged) {
+        Set<String> held = new HashSet<>();
+        List<Carrier> ready = new ArrayList<>();
+        for (Carrier carrier : staged) {
+            if (carrier.stage() != Stage.ARRIVED && isReady(carrier)) {
+                ready.add(carrier);
+            } else {
+                held.add(carrier.load().unit());
+            }
+        }
+        ready.sort(LONGEST_WAIT);
+        Map<String, Unit> moves = new HashMap<>();
+        List<Unit> units = new ArrayList<>();
+        for (Carrier carrier : ready) {
+            String move = carrier.load().unit();
+            if (move.isEmpty()) {
+                units.add(new Unit(List.of(carrier)));
+            } else if (!held.contains(move)) {
+                Unit unit = moves.computeIfAbsent(move, first -> new Unit(new ArrayList<>()));
+                if (unit.carriers.isEmpty()) {
+                    units.add(unit);
+                }
+                unit.carriers.add(carrier);
+            }
+        }
+        return units;
+    }
+
+    /** Two suspects may each want the change of the other, so a suspect waits only for one that is stuck. */
+    private boolean isReady(Carrier carrier) {
+        if (!holds.allowsProbe(carrier) || holds.predecessor(carrier) != null) {
+            return false;
+        }
+        Carrier suspect = holds.suspect(carrier);
+        return suspect == null
+                || (!holds.isStuck(suspect)
+                        && ((carrier.isSuspect() && isAwaitable(carrier)) || isSameUnit(carrier, suspect)));
+    }
+
+    private static boolean isSameUnit(Carrier one, Carrier other) {
+        return !one.load().unit().isEmpty()
+                && one.load().unit().equals(other.load().unit());
+    }
+
+    /** Returns whether a wave may wait for the call of a carrier. */
+    private boolean isAwaitable(Carrier carrier) {
+        return carrier.stage() == Stage.WAITING
+                && (carrier.isSuspect()
+                        ? !holds.isStuck(carrier)
+                        : carrier.presence() == Presence.PRESENT && !carrier.isTolerated());
+    }
+
+    /** Suspects go first, in waves of their own, and of these the ones that take no change from another. */
+    private List<Unit> candidates(List<Unit> ready) {
+        List<Unit> all = ready.stream()
+                .filter(unit -> unit.all(this::isAwaitable) && fits(limitedKeys(unit, Carrier::changes)))
+                .toList();
+        List<Unit> suspects =
+                all.stream().filter(unit -> unit.any(Carrier::isSuspect)).toList();
+        List<Unit> first = suspects.stream()
+                .filter(unit -> unit.all(carrier -> holds.suspect(carrier) == null))
+                .toList();
+        if (!first.isEmpty() || members.stream().anyMatch(Carrier::isSuspect)) {
+            return first;
+        }
+        return suspects.isEmpty() ? all : suspects;
+    }
+
+    private void admit(Unit unit) {
+        Set<Long> keys = limitedKeys(unit, Carrier::changes);
+        if (fits(keys)) {
+            take(keys);
+            members.addAll(unit.carriers);
+        }
+    }
+
+    /** Nobody knows which absent target answers first, so all are invited, and the seats limit their calls. */
+    private void invite(List<Unit> units) {
+        List<Unit> invited = units.stream()
+                .filter(unit -> fits(limitedKeys(unit, WaveChoice::untried)))
+                .toList();
+        boolean mixesRings = invited.stream().map(Unit::ring).distinct().count() > 1;
+        seats = mixesRings ? 1 : seats;
+        for (Unit unit : invited) {
+            Set<Long> keys = limitedKeys(unit, WaveChoice::untried);
+            keys.forEach(key -> seats = Math.min(seats, room.getOrDefault(key, seats)));
+            Invitation invitation = keys.isEmpty() && !mixesRings ? Invitation.OPEN : Invitation.SCARCE;
+            // Without an invitation, the end of a running call leads to a new choice, which can use its room and its
+            // ring.
+            unit.carriers.stream()
+                    .filter(carrier -> carrier.stage() == Stage.WAITING
+                            || (invitation == Invitation.OPEN && carrier.ring().equals(Ring.UNSET)))
+                    .forEach(carrier -> invitations.put(carrier.path(), invitation));
+        }
+    }
+
+    private Set<Long> limitedKeys(Unit unit, Function<Carrier, List<Change>> changes) {
+        if (room.isEmpty()) {
+            return Set.of();
+        }
+        Set<Long> keys = Change.sizedKeys(changes.apply(unit.carriers.get(0)));
+        unit.carriers
+                .subList(1, unit.carriers.size())
+                .forEach(carrier -> keys.addAll(Change.sizedKeys(changes.apply(carrier))));
+        keys.retainAll(room.keySet());
+        return keys;
+    }
+
+    private boolean fits(Set<Long> keys) {
+        return keys.stream().allMatch(key -> room.getOrDefault(key, 1L) > 0);
+    }
+
+    private void take(Set<Long> keys) {
+        keys.forEach(key -> room.computeIfPresent(key, (same, places) -> places - 1));
+    }
+}

@@ -1,0 +1,119 @@
+package io.revtree.internal.workflow.rollout;
+
+import io.revtree.internal.commit.branch.SideTable;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.Sought;
+import io.revtree.internal.workflow.plan.Carrier.Presence;
+import io.revtree.internal.workflow.state.TargetKeys;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Sighting;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The last signs of life of the agents, by target. A target without a row is one of release 0.4, and counts as present. Only reads are thread-safe. */
+public final class Sightings {
+
+    private static final long ABSENCE_MICROS = TimeUnit.MICROSECONDS.convert(AgentSettings.ABSENCE);
+
+    private final SideTable<Sighting> rows;
+    private final Consumer<String> onChange;
+
+    /** @param onChange gets each target whose presence changes */
+    public Sightings(Tree tree, Consumer<String> onChange) {
+        this.rows = new SideTable<>(tree, Header.SIGHTINGS_FIELD_NUMBER, Sighting.class);
+        this.onChange = onChange;
+    }
+
+    public SideTable<?> table() {
+        return rows;
+    }
+
+    public boolean has(String path) {
+        return rows.get(TargetKeys.key(path)) != null;
+    }
+
+    public Presence presence(String path) {
+        Sighting row = row(path);
+        return row.getIsAbsent() ? Presence.ABSENT : row.getReturned() == 0 ? Presence.PRESENT : Presence.SPORADIC;
+    }
+
+    public @Nullable Instant lastSeen(String path) {
+        long seen = row(path).getSeen();
+        return seen == 0 ? null : CommitObject.instant(seen);
+    }
+
+    public Stream<String> absent() {
+        return rows.all().filter(Sighting::getIsAbsent).map(Sightings::path);
+    }
+
+    /** Returns the targets that are not absent yet, although their agents have been silent for long enough. */
+    public Stream<String> silent(long now) {
+        return rows.all()
+                .filter(row -> !row.getIsAbsent() && now - row.getSeen() >= ABSENCE_MICROS)
+                .map(Sightings::path);
+    }
+
+    /** Passes on the targets that differ from an earlier table, each with the answer that the servers owe. */
+    public void changesSince(@Nullable Sightings earlier, BiConsumer<String, Sought> changes) {
+        rows.changesSince(earlier == null ? null : earlier.rows, (old, row) -> {
+            if (sought(old) != sought(row)) {
+                changes.accept(path(row == null ? Objects.requireNonNull(old) : row), sought(row));
+            }
+        });
+    }
+
+    private static Sought sought(@Nullable Sighting row) {
+        if (row != null && row.getIsSummoned()) {
+            return Sought.NEW_REQUEST;
+        }
+        return row != null && row.getIsAbsent() ? Sought.ANY_REQUEST : Sought.NOTHING;
+    }
+
+    /** Notes a request of an agent. An old one does not answer a summons, since a dead host leaves its connection open. */
+    public void seen(String path, long time, boolean isNew) {
+        Sighting old = row(path);
+        Sighting.Builder next = old.toBuilder().setSeen(Math.max(old.getSeen(), time));
+        if (isNew || !old.getIsSummoned()) {
+            long returned = old.getIsAbsent() && old.getSeen() != 0 ? time : old.getReturned();
+            next.clearIsSummoned().clearIsAbsent().setReturned(time - returned >= ABSENCE_MICROS ? 0 : returned);
+        }
+        put(path, next);
+    }
+
+    public void miss(String path) {
+        put(path, row(path).toBuilder().setIsAbsent(true));
+    }
+
+    public void summon(String path) {
+        put(path, row(path).toBuilder().setIsSummoned(true));
+    }
+
+    public void remove(String path) {
+        rows.putUnchecked(TargetKeys.key(path), null);
+    }
+
+    private void put(String path, Sighting.Builder row) {
+        Presence before = presence(path);
+        String key = TargetKeys.key(path);
+        rows.putUnchecked(
+                key, row.setKey(key).setPath(TargetKeys.longPath(path)).build());
+        if (presence(path) != before) {
+            onChange.accept(path);
+        }
+    }
+
+    private Sighting row(String path) {
+        return Objects.requireNonNullElse(rows.get(TargetKeys.key(path)), Sighting.getDefaultInstance());
+    }
+
+    private static String path(Sighting row) {
+        return TargetKeys.path(row.getKey(), row.getPath());
+    }
+}

@@ -1,0 +1,292 @@
+package io.revtree.internal.workflow.rollout;
+
+import com.google.protobuf.Message;
+import io.revtree.internal.commit.branch.SideTable;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.plan.Batch;
+import io.revtree.internal.workflow.plan.Board;
+import io.revtree.internal.workflow.plan.Carrier;
+import io.revtree.internal.workflow.plan.Change;
+import io.revtree.internal.workflow.plan.Failure;
+import io.revtree.internal.workflow.plan.Halt;
+import io.revtree.internal.workflow.plan.Proofs;
+import io.revtree.internal.workflow.plan.Ring;
+import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.TargetKeys;
+import io.revtree.internal.workflow.state.TargetTable;
+import io.revtree.ledger.LedgerProtos.BatchRow;
+import io.revtree.ledger.LedgerProtos.CarrierRow;
+import io.revtree.ledger.LedgerProtos.ChangeRow;
+import io.revtree.ledger.LedgerProtos.FailureRow;
+import io.revtree.ledger.LedgerProtos.HaltRow;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Plan;
+import io.revtree.ledger.LedgerProtos.ProofRow;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The {@link Board} of one state of the records. It alone knows the stored rows. An ordinary call in a wave edits none of them: the permit
+ * of its target tells how far it has come. Only reads are thread-safe.
+ */
+public final class StoredBoard {
+
+    private final TargetTable targets;
+    private final TableMap<String, Carrier, CarrierRow> carriers;
+    private final TableMap<Long, Halt, HaltRow> halts;
+    private final TableMap<Long, Batch, BatchRow> batches;
+    private final TableMap<Long, Proofs.Cohort, ProofRow> proofs;
+    private final Board board;
+
+    /** The last list of changes that was decoded. Neighbours mostly share it, which saves memory and comparisons. */
+    private volatile Map.Entry<List<ChangeRow>, List<Change>> recent = Map.entry(List.of(), List.of());
+
+    /** @param targets the table that the same transaction edits */
+    public StoredBoard(Tree tree, Header.Builder header, TargetTable targets) {
+        TargetTable unedited = new TargetTable(tree, header);
+        this.targets = targets;
+        carriers = new TableMap<>(
+                new SideTable<>(tree, Header.CARRIERS_FIELD_NUMBER, CarrierRow.class),
+                new TableMap.Codec<>(
+                        TargetKeys::key,
+                        StoredBoard::path,
+                        row -> carrier(row, unedited),
+                        (path, carrier) -> row(carrier)));
+        halts = numbered(
+                new SideTable<>(tree, Header.HALTS_FIELD_NUMBER, HaltRow.class),
+                HaltRow::getKey,
+                this::halt,
+                StoredBoard::haltRow);
+        batches = numbered(
+                new SideTable<>(tree, Header.BATCHES_FIELD_NUMBER, BatchRow.class),
+                BatchRow::getKey,
+                StoredBoard::batch,
+                StoredBoard::batchRow);
+        proofs = numbered(
+                new SideTable<>(tree, Header.PROOFS_FIELD_NUMBER, ProofRow.class),
+                ProofRow::getKey,
+                row -> new Proofs.Cohort(Set.copyOf(row.getIdsList()), row.getTargetsList()),
+                (key, cohort) -> ProofRow.newBuilder()
+                        .setKey(key)
+                        .addAllIds(new TreeSet<>(cohort.keys()))
+                        .addAllTargets(cohort.targets())
+                        .build());
+        board = new Board(carriers, halts, batches, new Proofs(proofs));
+        Plan plan = header.getStaging().getPlan();
+        board.lastBatch = header.getStaging().getCount();
+        board.lastWave = plan.getLastWave();
+        board.lastHalt = plan.getLastHalt();
+        board.members = plan.getMembers();
+        board.summoned = plan.getSummoned();
+        board.seats = plan.getSeats();
+        board.isChosen = plan.getIsChosen();
+    }
+
+    private static <V, M extends Message> TableMap<Long, V, M> numbered(
+            SideTable<M> table, Function<M, String> key, Function<M, V> decode, BiFunction<String, V, M> encode) {
+        Function<Long, String> hex = number -> HexFormat.of().toHexDigits((long) number);
+        return new TableMap<>(
+                table,
+                new TableMap.Codec<>(
+                        hex,
+                        row -> HexFormat.fromHexDigitsToLong(key.apply(row)),
+                        decode,
+                        (number, value) -> encode.apply(hex.apply(number), value)));
+    }
+
+    public Board board() {
+        return board;
+    }
+
+    /** Returns the paths of the carriers that were edited since the last call. */
+    public Set<String> takeEdited() {
+        return carriers.takeEdited();
+    }
+
+    public boolean hasEditedHalts() {
+        return halts.isEdited();
+    }
+
+    public boolean isEdited() {
+        return carriers.isEdited() || halts.isEdited() || batches.isEdited() || proofs.isEdited();
+    }
+
+    /** Deletes all rows. */
+    public void clear() {
+        for (Map<?, ?> map : List.<Map<?, ?>>of(carriers, halts, batches, proofs)) {
+            List.copyOf(map.keySet()).forEach(map::remove);
+        }
+    }
+
+    /** Copies the numbers of the board into a header that has a plan. */
+    public void writeTo(Header.Builder header) {
+        header.getStagingBuilder()
+                .setCount(board.lastBatch)
+                .getPlanBuilder()
+                .setLastWave(board.lastWave)
+                .setLastHalt(board.lastHalt)
+                .setMembers(board.members)
+                .setSummoned(board.summoned)
+                .setSeats(board.seats)
+                .setIsChosen(board.isChosen);
+    }
+
+    public Tree writeTo(Tree tree) {
+        return carriers.writeTo(
+                halts.writeTo(batches.writeTo(proofs.writeTo(tree))),
+                (row, carrier) -> carrier.isOnTrial() && carrier(row, targets).equals(carrier));
+    }
+
+    private static String path(CarrierRow row) {
+        return TargetKeys.path(row.getKey(), row.getPath());
+    }
+
+    private Carrier carrier(CarrierRow row, TargetTable permits) {
+        FailureRow failure = row.getFailure();
+        Ring ring = row.getRing().isEmpty() ? Ring.UNSET : new Ring(row.getRingNumber(), row.getRing());
+        Carrier carrier = new Carrier(
+                path(row),
+                new Carrier.Load(changes(row.getChangesList()), ring, row.getUnit(), row.getSince(), row.getInputs()),
+                Carrier.Stage.values()[row.getStage()],
+                changes(row.getSentList()),
+                row.hasFailure()
+                        ? new Failure(
+                                Failure.Cause.values()[failure.getCause()],
+                                Failure.Weight.values()[failure.getWeight()],
+                                changes(failure.getChangesList()),
+                                failure.getWave())
+                        : null,
+                Carrier.Presence.values()[row.getPresence()],
+                Carrier.Invitation.values()[row.getInvitation()],
+                row.getTurn());
+        Permit permit = carrier.stage() == Carrier.Stage.ADMITTED ? permits.permit(carrier.path()) : Permit.HELD;
+        return permit == null || permit == Permit.CALLED
+                ? carrier.at(permit == null ? Carrier.Stage.APPLIED : Carrier.Stage.CALLED, carrier.changes())
+                : carrier;
+    }
+
+    private static CarrierRow row(Carrier carrier) {
+        CarrierRow.Builder row = CarrierRow.newBuilder()
+                .setKey(TargetKeys.key(carrier.path()))
+                .setPath(TargetKeys.longPath(carrier.path()))
+                .addAllChanges(rows(carrier.changes()))
+                .setRingNumber(carrier.ring().number())
+                .setRing(carrier.ring().text())
+                .setUnit(carrier.load().unit())
+                .setSince(carrier.load().since())
+                .setInputs(carrier.load().inputs())
+                .setStage(carrier.stage().ordinal())
+                .addAllSent(rows(carrier.sent()))
+                .setPresence(carrier.presence().ordinal())
+                .setInvitation(carrier.invitation().ordinal())
+                .setTurn(carrier.turn());
+        Failure failure = carrier.failure();
+        if (failure != null) {
+            row.getFailureBuilder()
+                    .setCause(failure.cause().ordinal())
+                    .setWeight(failure.weight().ordinal())
+                    .addAllChanges(rows(failure.changes()))
+                    .setWave(failure.wave());
+        }
+        return row.build();
+    }
+
+    private List<Change> changes(List<ChangeRow> rows) {
+        if (rows.isEmpty()) {
+            return List.of();
+        }
+        var last = recent;
+        if (!last.getKey().equals(rows)) {
+            last = Map.entry(rows, rows.stream().map(StoredBoard::change).toList());
+            recent = last;
+        }
+        return last.getValue();
+    }
+
+    private static Change change(ChangeRow row) {
+        return new Change(
+                row.getId(),
+                Change.Kind.values()[row.getKind()],
+                row.getPlace(),
+                row.getSubject().isEmpty() ? row.getPlace() : row.getSubject(),
+                row.getCommit(),
+                row.getBatch(),
+                row.getIsRestored());
+    }
+
+    private static List<ChangeRow> rows(Collection<Change> changes) {
+        List<ChangeRow> rows = new ArrayList<>(changes.size());
+        for (Change change : changes) {
+            rows.add(ChangeRow.newBuilder()
+                    .setId(change.id())
+                    .setKind(change.kind().ordinal())
+                    .setPlace(change.place())
+                    .setSubject(change.subject().equals(change.place()) ? "" : change.subject())
+                    .setCommit(change.commit())
+                    .setBatch(change.batch())
+                    .setIsRestored(change.isRestored())
+                    .build());
+        }
+        return rows;
+    }
+
+    private Halt halt(HaltRow row) {
+        Map<Long, Change> changes = new LinkedHashMap<>();
+        changes(row.getChangesList()).forEach(change -> changes.put(change.id(), change));
+        return new Halt(
+                HexFormat.fromHexDigitsToLong(row.getKey()),
+                row.getWave(),
+                Failure.Cause.values()[row.getCause()],
+                row.getReason(),
+                row.getError(),
+                changes,
+                new LinkedHashSet<>(row.getPlacesList()),
+                new LinkedHashSet<>(row.getTargetsList()));
+    }
+
+    private static HaltRow haltRow(String key, Halt halt) {
+        return HaltRow.newBuilder()
+                .setKey(key)
+                .setWave(halt.wave())
+                .setCause(halt.cause().ordinal())
+                .setReason(halt.reason())
+                .setError(halt.error())
+                .addAllChanges(rows(halt.changes().values()))
+                .addAllPlaces(halt.places())
+                .addAllTargets(halt.targets())
+                .build();
+    }
+
+    private static Batch batch(BatchRow row) {
+        return new Batch(
+                HexFormat.fromHexDigitsToLong(row.getKey()),
+                new Batch.Start(row.getCommit(), row.getBegan()),
+                row.getWavesList().stream()
+                        .map(wave ->
+                                new Batch.Tally(wave.getWave(), wave.getPassed(), wave.getFailed(), wave.getRing()))
+                        .toList());
+    }
+
+    private static BatchRow batchRow(String key, Batch batch) {
+        BatchRow.Builder row = BatchRow.newBuilder()
+                .setKey(key)
+                .setCommit(batch.start().commit())
+                .setBegan(batch.start().time());
+        batch.waves()
+                .forEach(wave -> row.addWavesBuilder()
+                        .setWave(wave.wave())
+                        .setPassed(wave.passed())
+                        .setFailed(wave.failed())
+                        .setRing(wave.ring()));
+        return row.build();
+    }
+}

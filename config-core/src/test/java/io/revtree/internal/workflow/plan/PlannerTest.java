@@ -1,0 +1,277 @@
+package io.revtree.internal.workflow.plan;
+
+import static io.revtree.internal.workflow.plan.ModelFleet.DEADLY;
+import static io.revtree.internal.workflow.plan.ModelFleet.HARMFUL;
+import static io.revtree.internal.workflow.plan.ModelFleet.REFUSED;
+import static io.revtree.internal.workflow.plan.ModelFleet.hosts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules of roll-outs, each by one case among twenty hosts with the waves 1,10%,100%. */
+class PlannerTest {
+
+    private static final List<String> ALL = hosts(0, 20);
+    private static final List<String> CANARY = hosts(0, 1);
+
+    private ModelFleet fleet = fleet(1, 0, false);
+
+    private static ModelFleet fleet(int rings, int tolerance, boolean excusesAbsent) {
+        return new ModelFleet(20, rings, "1,10%,100%", tolerance, excusesAbsent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "1/"})
+    void aChangeReachesOneThenATenthThenTheRest(String value) {
+        fleet.set(ALL, "a", value);
+        assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
+    void eachValueOfOneCommitMeetsItsOwnCanary() {
+        fleet.commit(() -> {
+            fleet.edit(hosts(0, 12), "a", "1");
+            fleet.edit(hosts(12, 20), "a", HARMFUL);
+        });
+        fleet.run();
+        assertThat(fleet.with(HARMFUL)).containsExactly("h012");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, !harmful", "a, !harmful/"})
+    void aCommitThatWaitsBehindAWiderOneMeetsItsOwnCanary(String field, String value) {
+        fleet.set(ALL, "a", "1/");
+        fleet.set(hosts(10, 20), field, value);
+        fleet.run();
+        assertThat(fleet.with(HARMFUL)).containsExactly("h010");
+    }
+
+    @Test
+    void theCommitsOfAScriptAreOneBatch() {
+        ALL.forEach(host -> fleet.set(List.of(host), "a", HARMFUL + host));
+        assertThat(fleet.run()).containsExactly(1);
+    }
+
+    @Test
+    void aCommitWithAnotherPlaceAtEachHostIsStagedAsAWhole() {
+        fleet.commit(() -> ALL.forEach(host -> fleet.edit(List.of(host), host, "1")));
+        assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
+    void repetitionsAreStaged() {
+        fleet.retry(ALL);
+        assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
+    void aMemberThatChangesBeforeItsCallLeavesTheWave() {
+        fleet.set(ALL, "a", "1");
+        fleet.wave();
+        fleet.wave();
+        fleet.open(0);
+        fleet.set(hosts(3, 20), "b", HARMFUL);
+        assertThat(fleet.wave()).containsExactly("h002");
+    }
+
+    @Test
+    void aHaltHoldsOnlyItsChangesAndPlaces() {
+        fleet.set(hosts(0, 5), "a", REFUSED);
+        fleet.run();
+        fleet.set(hosts(5, 7), "a", "1");
+        fleet.set(hosts(7, 20), "b", "1");
+        fleet.run();
+        assertThat(fleet.behind()).isEqualTo(hosts(1, 7));
+    }
+
+    @Test
+    void aToleratedFailureHoldsNothing() {
+        fleet = fleet(1, 1, false);
+        fleet.commit(() -> {
+            fleet.edit(ALL, "a", "1");
+            fleet.edit(hosts(1, 2), "a", REFUSED);
+        });
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+        assertThat(fleet.board.halts).isEmpty();
+    }
+
+    @Test
+    void noToleranceCoversTheCanaryOfASharedValue() {
+        fleet = fleet(1, 5, false);
+        fleet.commit(() -> {
+            fleet.edit(ALL, "b", "1");
+            fleet.edit(hosts(8, 16), "a", REFUSED);
+        });
+        fleet.run();
+        assertThat(fleet.with(REFUSED)).containsExactly("h008");
+    }
+
+    @Test
+    void theCheckGetsTheMembersAndThoseThatPassedWithTheirChanges() {
+        fleet.set(hosts(0, 10), "a", "1");
+        fleet.set(hosts(19, 20), "b", "1");
+        fleet.wave();
+        fleet.open();
+        assertThat(fleet.board.toCheck()).isEqualTo(hosts(0, 10));
+    }
+
+    @Test
+    void aRevertNeedsNoWaveAtTheCanaryAndEndsItsWave() {
+        fleet.set(ALL, "a", HARMFUL);
+        fleet.open();
+        fleet.revert();
+        assertThat(fleet.behind()).isEmpty();
+        assertThat(fleet.board.members).isZero();
+    }
+
+    @Test
+    void theRevertOfOneOfTwoChangesDoesNotWaitForTheSoak() {
+        fleet.set(ALL, "b", "1");
+        fleet.set(ALL, "a", HARMFUL);
+        fleet.open();
+        fleet.revert();
+        fleet.open();
+        assertThat(fleet.with(HARMFUL)).isEmpty();
+        assertThat(fleet.board.lastWave).isOne();
+    }
+
+    @Test
+    void aRollbackSkipsTheWavesOnlyWithoutAnotherChange() {
+        fleet.set(ALL, "a", "1");
+        fleet.run();
+        fleet.switchOff(CANARY);
+        fleet.rollBack();
+        fleet.set(CANARY, "b", "1");
+        fleet.switchOn(CANARY);
+        assertThat(fleet.behind()).isEqualTo(CANARY);
+    }
+
+    @Test
+    void aGoodChangeThatSharedAFailedCheckGoesOnAfterTheRevert() {
+        fleet.set(hosts(0, 12), "a", "1");
+        fleet.set(hosts(12, 20), "b", HARMFUL);
+        fleet.run();
+        fleet.revert();
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+    }
+
+    @Test
+    void theRescueOfTheCanaryFreesNoBadValue() {
+        fleet.set(ALL, "a", HARMFUL);
+        fleet.run();
+        fleet.set(CANARY, "a", "1");
+        fleet.run();
+        assertThat(fleet.with(HARMFUL)).isEmpty();
+    }
+
+    @Test
+    void aCommitForTheFailedTargetAloneReachesIt() {
+        fleet.set(ALL, "a", REFUSED);
+        fleet.run();
+        fleet.set(ALL, "c", "1");
+        assertThat(fleet.run()).isEmpty();
+        fleet.set(CANARY, "b", "1");
+        assertThat(fleet.wave()).isEqualTo(CANARY);
+    }
+
+    @Test
+    void aRetryTriesTheFailedTargetAndNoOther() {
+        fleet.set(ALL, "a", HARMFUL);
+        fleet.run();
+        fleet.retry(CANARY);
+        assertThat(fleet.run()).containsExactly(1);
+        assertThat(fleet.with(HARMFUL)).isEqualTo(CANARY);
+    }
+
+    @Test
+    void aChangeThatSharesADeadCanaryWaitsForAnAdmin() {
+        fleet.set(ALL, "b", "1");
+        fleet.set(ALL, "a", DEADLY);
+        fleet.run();
+        fleet.revert();
+        assertThat(fleet.run()).isEmpty();
+        fleet.planner.skip(1);
+        assertThat(fleet.run()).containsExactly(1, 18);
+    }
+
+    @Test
+    void skippingOneRolloutProvesNothingForAnother() {
+        fleet.set(ALL, "b", "1");
+        fleet.set(ALL, "a", REFUSED);
+        fleet.run();
+        fleet.planner.skip(1);
+        assertThat(fleet.board.proofs.counts())
+                .containsKey(Change.of(Change.Kind.FIELD, "b", "b", "1").id())
+                .doesNotContainKey(
+                        Change.of(Change.Kind.FIELD, "a", "a", REFUSED).id());
+    }
+
+    @Test
+    void aSilentCanaryThatReturnsWithAnotherValueEndsItsHalt() {
+        fleet.set(ALL, "a", "1");
+        fleet.open();
+        fleet.switchOff(CANARY);
+        fleet.set(CANARY, "a", "2");
+        fleet.run();
+        assertThat(fleet.behind()).hasSize(19);
+        fleet.switchOn(CANARY);
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+    }
+
+    @Test
+    void absentHostsHoldNothingAndReturnThroughTheSizes() {
+        fleet.switchOff(hosts(0, 19));
+        fleet.set(ALL, "a", "1");
+        assertThat(fleet.run()).containsExactly(1);
+        fleet.switchOn(ALL);
+        assertThat(fleet.behind()).hasSize(18);
+        assertThat(fleet.run()).containsExactly(18);
+    }
+
+    @Test
+    void anAbsentHostKeepsNoProofForALaterCommit() {
+        fleet.switchOff(CANARY);
+        fleet.set(ALL, "a", "1/");
+        fleet.run();
+        fleet.set(hosts(1, 20), "a", HARMFUL + "/");
+        assertThat(fleet.run()).containsExactly(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 10", "true, 0"})
+    void theNextRingWaitsForAnAbsentHostUnlessThatIsExcused(boolean excuses, int behind) {
+        fleet = fleet(2, 0, excuses);
+        fleet.switchOff(CANARY);
+        fleet.set(ALL, "a", "1");
+        fleet.run();
+        assertThat(fleet.behind()).hasSize(behind);
+    }
+
+    @Test
+    void anAbsentHostDoesNotHoldAnotherCommitInTheNextRing() {
+        fleet = fleet(2, 0, false);
+        fleet.switchOff(CANARY);
+        fleet.set(CANARY, "a", "1");
+        fleet.set(hosts(1, 2), "a", "2");
+        assertThat(fleet.run()).containsExactly(1);
+    }
+
+    @Test
+    void steadyCommitsInOneRingStarveNoOther() {
+        fleet = fleet(2, 0, false);
+        fleet.set(ALL, "a", "1");
+        for (int i = 0; i < 10; i++) {
+            fleet.open();
+            fleet.set(CANARY, "b", "v" + i);
+            fleet.close();
+        }
+        assertThat(fleet.behind()).isEqualTo(CANARY);
+    }
+}
