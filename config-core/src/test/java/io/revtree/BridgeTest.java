@@ -50,6 +50,7 @@ class BridgeTest {
                     "Assignment",
                     "CallEnding",
                     "CallLimits",
+                    "Sought",
                     "LeaseKeeper",
                     "Ledger",
                     "LedgerEdit",

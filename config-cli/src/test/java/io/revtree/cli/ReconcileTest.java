@@ -496,9 +496,50 @@ class ReconcileTest {
                             "1 due, 1 of them held",
                             "wave 1 of 2: 1 of 1 failed; halted at /switches/a",
                             "| exit code 1: /switches/a does not answer",
+                            "roll-out 2 of /profiles/guest",
+                            "the halt holds every change of /profiles: 1 further target",
                             "/switches/b: due, waits for the end of a halt");
             assertThat(calls()).hasSize(3);
+            assertThat(cli.run("status", "--wait", "main").err()).contains("is halted at 2 targets");
+            assertThat(cli.run("set", "/switches/b", "password=other").err())
+                    .contains("a halt holds this commit at 1 target");
+            cli.run("revert", "main");
             assertThat(cli.run("rollout", "push", "now", "/switches/b").out()).endsWith("\tRenumber\n");
+            Files.delete(folder.resolve("a.down"));
+            cli.run("retry", "push", "--all");
+            awaitArrival(push);
+        }
+    }
+
+    @Test
+    void aDeviceThatIsOffIsAbsentAndItsRemovalCanBeGivenUp() {
+        refused("push /switches/* --absent-exit 65 -- true", 2, "--absent-exit", "other than 65");
+        try (RunningCommand push = start(
+                "/switches/*",
+                "if grep -q /switches/a && test -e off; then exit 69; fi",
+                "--refs",
+                "--absent-exit",
+                "69",
+                "--excuse-absent")) {
+            awaitArrival(push);
+            cli.file("off", "");
+            cli.run("set", "/profiles/guest", "vlan=21").commit();
+
+            var wait = cli.run("status", "--wait", "main");
+            assertThat(wait.out()).contains("1 of 2 applied, 1 due, 1 absent");
+            assertThat(wait.err()).contains("left out, such as /switches/a").doesNotContain("not arrived");
+            assertThat(cli.run(
+                                    "rm",
+                                    "/switches/a",
+                                    "--confirm-within",
+                                    "1h",
+                                    "--confirm-when-applied",
+                                    "push",
+                                    "--detach")
+                            .err())
+                    .contains("waits for absent or failing targets, such as /switches/a");
+            assertThat(cli.run("retry", "push", "/switches/a", "--give-up").err())
+                    .contains("1 removal is given up");
             awaitArrival(push);
         }
     }

@@ -317,7 +317,7 @@ class NotifierTest {
     }
 
     @Test
-    void aFailedCheckAStopAndAHeldRollbackAreHalts() throws InterruptedException {
+    void aFailedCheckAndAStopAreHaltsAndAHeldRollbackIsNot() throws InterruptedException {
         run(() -> {
             waiting().setField("/devices/d1", "vlan", 2);
             push(push -> push).close();
@@ -332,10 +332,7 @@ class NotifierTest {
             root.confirmations().rollback(null);
             pass(3);
             assertThat(ops.lines("title"))
-                    .containsExactly(
-                            "roll-out 1, wave 1: the check failed",
-                            "roll-out 1, wave 1: stopped by bob",
-                            "another change holds a rollback");
+                    .containsExactly("roll-out 1, wave 1: the check failed", "roll-out 1, wave 1: stopped by bob");
             assertThat(ops.events.toString()).doesNotContain("hunter2");
         });
     }

@@ -113,4 +113,25 @@ class AbsentDevicesTest {
             assertThat(fleet.arrival(own).isComplete()).isFalse();
         });
     }
+
+    @Test
+    void aRetryTakesADeviceThatHasPassedAndIsOffOutOfTheCheck() throws InterruptedException {
+        fleet.run(
+                10,
+                push -> push.check(
+                        targets -> assertThat(targets).noneMatch(path -> fleet.off.contains(StagedFleet.name(path)))),
+                () -> {
+                    fleet.setMtu(2000);
+                    fleet.callsIn(12);
+                    fleet.off.add("s0");
+                    fleet.callsIn(10);
+                    fleet.reconcilers().retry(PUSH, path("s0"));
+                    fleet.callsIn(1);
+                    fleet.reconcilers().retryAll(PUSH);
+                    fleet.callsIn(25);
+
+                    assertThat(fleet.reached(2000)).hasSize(10);
+                    assertThat(fleet.rollouts().halted()).isNull();
+                });
+    }
 }

@@ -221,4 +221,33 @@ class CarriedChangesTest {
                     .containsExactly(DeadlineStatus.State.CONFIRMED, DeadlineStatus.State.TAKEN_BACK);
         });
     }
+
+    @Test
+    void anotherEditOfAProfileGivesItsDeadlyValueNoFurtherCanary() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.setMtu(HARMFUL);
+            fleet.callsIn(12);
+            fleet.off.add("s0");
+            fleet.root().setField(OFFICE, "password", "new");
+
+            assertThat(fleet.callsIn(40)).isEmpty();
+            assertThat(fleet.rollouts().halted()).isNotNull();
+            fleet.setMtu(2000);
+            fleet.callsIn(40);
+            assertThat(fleet.reached(2000)).hasSize(9);
+        });
+    }
+
+    @Test
+    void aStopEndsWhenItsRevertHasArrived() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.setMtu(2000);
+            fleet.callsIn(12);
+            fleet.reconcilers().stopRollouts(PUSH, "anna");
+            fleet.root().revert("main");
+
+            assertThat(fleet.callsIn(15)).isEqualTo("s0 s1 s2");
+            assertThat(fleet.rollouts().open()).isEmpty();
+        });
+    }
 }

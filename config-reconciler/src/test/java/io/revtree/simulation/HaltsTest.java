@@ -35,7 +35,7 @@ class HaltsTest {
             fleet.setMtu(2000);
             assertThat(fleet.callsIn(9)).isEqualTo("s0");
             assertThat(fleet.rollouts().halted()).isNull();
-            assertThat(fleet.callsIn(10)).isEqualTo("s1 s2 s3");
+            assertThat(fleet.callsIn(10)).isEqualTo("s1 s2 t");
             fleet.callsIn(30);
             assertThat(fleet.reached(2000)).hasSize(11);
         });
@@ -82,7 +82,7 @@ class HaltsTest {
         fleet.run(10, push -> push.tolerate(5), () -> {
             fleet.setMtu(REFUSED);
             assertThat(fleet.callsIn(30)).isEqualTo("s0");
-            assertThat(fleet.rollouts().halted()).contains("no target of the wave was applied");
+            assertThat(fleet.rollouts().halted()).contains("no target has succeeded");
         });
     }
 

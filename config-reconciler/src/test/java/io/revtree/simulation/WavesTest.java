@@ -147,7 +147,7 @@ class WavesTest {
                 }
             };
             fleet.root().move(path("s4"), path("t"));
-            assertThat(fleet.callsIn(30)).isEqualTo("-s4 t");
+            assertThat(fleet.callsIn(5)).isEqualTo("-s4 t");
             assertThat(fleet.rollouts().open().get(0).waves()).containsExactly(new Rollout.Wave(1, 1, 0, null));
         });
     }

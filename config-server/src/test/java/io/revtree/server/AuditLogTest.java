@@ -29,6 +29,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -142,11 +143,25 @@ class AuditLogTest {
                         .POST(HttpRequest.BodyPublishers.noBody()));
             }
 
+            Bridge.CORE
+                    .register(network.root, "push", "/devices/*", "main", Message.class, RolloutPolicy.STORED, null)
+                    .edit(true, edit -> edit.begin(List.of("/devices/olt-01"), Duration.ZERO));
+            network.root.remove("/devices/olt-01");
+            for (String token : List.of(anna, admin)) {
+                network.send(network.to("/v1/reconcilers/push/retry?path=/devices&give_up=true")
+                        .header("Authorization", token)
+                        .POST(HttpRequest.BodyPublishers.noBody()));
+            }
+
             assertThat(stopped.getRollouts().getOpen(0).getReason()).isEqualTo("stopped by ada");
             assertThat(freed.getFreed()).isEqualTo(2);
         }
         assertThat(columns("rollout", "caller", "reconciler", "action", "wave", "path"))
-                .containsExactly("ada push stop - -", "ada push now - /devices", "ada push next 1 -");
+                .containsExactly(
+                        "ada push stop - -",
+                        "ada push now - /devices",
+                        "ada push next 1 -",
+                        "ada push give-up - /devices");
     }
 
     @Test

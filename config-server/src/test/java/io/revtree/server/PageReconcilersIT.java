@@ -246,7 +246,7 @@ class PageReconcilersIT {
             root.setField("/adapters/xgs", "vendor", "Lumen");
             logIn(browser, Role.ADMIN, "/reconcilers");
             browser.find(".waves [aria-current]", "waits for the check");
-            browser.find(".pending-targets", "waits for wave 3 of roll-out 1");
+            browser.find(".pending-targets", "waits for its wave");
 
             browser.find("button", "Stop").click();
             browser.find(".waves .halted", "stopped by Anna");
@@ -259,6 +259,7 @@ class PageReconcilersIT {
             browser.find(".causes", SECOND);
             browser.find(".warning", push.name() + " is halted");
             assertThat(browser.violations()).isEmpty();
+            browser.find(".rollout .causes", "The halt holds every change of");
             PagePicturesIT.take(browser, "rollout.png");
 
             browser.find("button", "Send all now").click();

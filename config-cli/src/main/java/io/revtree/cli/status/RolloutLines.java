@@ -51,7 +51,7 @@ record RolloutLines(Rollouts rollouts, Output out) {
         if (number > rollout.wave()) {
             return Text.count(wave.targets(), "target waits", "targets wait") + " for wave " + (number - 1);
         }
-        String state = number < rollout.wave() ? "passed" : phase(rollout);
+        String state = number == rollout.wave() ? phase(rollout) : wave.applied() == 0 ? "ended" : "passed";
         if (wave.failed() > 0 && wave.applied() == 0) { // after a failed check, they have the change all the same
             return out.style().removed(wave.failed() + " of " + wave.targets() + " failed") + "; " + state;
         }
@@ -63,7 +63,10 @@ record RolloutLines(Rollouts rollouts, Output out) {
     private String phase(Rollout rollout) {
         String until = rollout.until() == null ? null : out.style().moment(rollout.until());
         return switch (rollout.phase()) {
-            case CALLING -> until == null ? "waits for its turn" : "waits for its calls, and times out " + until;
+            case CALLING ->
+                until == null
+                        ? "has not begun; status --pending says why"
+                        : "waits for its calls, and times out " + until;
             case CLOSED -> "waits for the window";
             case SOAKING -> "the soak ends " + until;
             case CHECKING ->

@@ -85,7 +85,7 @@ public final class ExpectedReads {
     /** Returns the values of a target by place. The segments of its path are values too. */
     private Map<String, Set<String>> keys(String path, ByteString content) {
         NodeType type = head.typeAt(path);
-        Map<String, Set<String>> keys = new FieldChanges(type, null, type.parse(content.toByteArray())).asKeys();
+        Map<String, Set<String>> keys = new PlaceDiff(type, null, type.parse(content.toByteArray())).asKeys();
         List<String> segments = ConfigPath.parse(path).segments();
         IntStream.range(0, segments.size()).forEach(i -> keys.put("/" + i, Set.of(segments.get(i))));
         return keys;

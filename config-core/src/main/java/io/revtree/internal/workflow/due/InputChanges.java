@@ -9,14 +9,11 @@ import io.revtree.internal.workflow.plan.Change;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -28,10 +25,12 @@ public final class InputChanges {
     private final Timeline timeline;
     private final CommitState head;
     private final ResealedDigests digests;
+    private final ReadChanges reads;
     private final Map<ByteString, List<Change>> fieldsByDigest = new HashMap<>();
     private final Map<Long, Optional<List<Change>>> bySequence = new HashMap<>();
 
-    public InputChanges(String path, Result wanted, Timeline timeline, ResealedDigests digests) {
+    public InputChanges(String path, Result wanted, Timeline timeline, ResealedDigests digests, ReadChanges reads) {
+        this.reads = reads;
         this.path = path;
         this.wanted = wanted;
         this.timeline = timeline;
@@ -52,9 +51,10 @@ public final class InputChanges {
     /**
      * Returns the changes since an input.
      *
+     * @param sequence that of a commit with this input; negative if none is known
      * @param content returns the node of that input; empty if it is unknown, so that all fields count as changed
      */
-    public List<Change> since(ResultOrBuilder earlier, Supplier<ByteString> content) {
+    public List<Change> since(ResultOrBuilder earlier, long sequence, Supplier<ByteString> content) {
         boolean existed = !earlier.getDigest().isEmpty();
         List<Change> changes = new ArrayList<>();
         if (existed == wanted.getDigest().isEmpty()) {
@@ -65,27 +65,21 @@ public final class InputChanges {
                     earlier.getDigest(),
                     first -> head.unlessDamaged(() -> fields(existed ? content.get() : ByteString.EMPTY), List.of())));
         }
-        Set<ReadDigest> same = new HashSet<>(earlier.getReadsList());
-        wanted.getReadsList().stream()
-                .filter(read -> !same.contains(read))
-                .forEach(read -> changes.add(ofRead(read, head)));
+        Map<String, ByteString> before = new HashMap<>();
+        earlier.getReadsList().forEach(read -> before.put(read.getRead(), read.getDigest()));
+        for (ReadDigest read : wanted.getReadsList()) {
+            if (!read.getDigest().equals(before.get(read.getRead()))) {
+                changes.addAll(reads.since(before.containsKey(read.getRead()) ? sequence : -1, read));
+            }
+        }
         return changes;
     }
 
     private List<Change> fields(ByteString earlier) {
         NodeType type = head.typeAt(path);
-        return new FieldChanges(
+        return new PlaceDiff(
                         type, type.parse(earlier.toByteArray()), head.tree().read(ConfigPath.parse(path), -1))
                 .changes();
-    }
-
-    public static Change ofRead(ReadDigest read, CommitState head) {
-        ConfigPath node = new Read(read.getRead()).path();
-        return Change.of(
-                Change.Kind.READ,
-                (head.isContainer(node.above()) ? node.above() : node).toString(),
-                node.toString(),
-                read.getRead() + read.getDigest().toString(StandardCharsets.ISO_8859_1));
     }
 
     /** Returns whether the state of a commit has a change already; false if that state cannot be read, or a migration has converted it. */
@@ -108,6 +102,7 @@ public final class InputChanges {
                     .filter(state -> state.era() == head.era())
                     .map(state -> since(
                             inputAt(state, path, wanted.getReadsList(), digests),
+                            sequence,
                             () -> digests.at(state, path).content(path)));
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return Optional.empty();

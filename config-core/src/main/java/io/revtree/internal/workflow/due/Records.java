@@ -17,7 +17,7 @@ import io.revtree.internal.workflow.plan.WaveSizes;
 import io.revtree.internal.workflow.rollout.Sightings;
 import io.revtree.internal.workflow.rollout.StoredBoard;
 import io.revtree.internal.workflow.rollout.WaveClock;
-import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.TargetEvent;
 import io.revtree.internal.workflow.state.TargetKeys;
 import io.revtree.internal.workflow.state.TargetState;
@@ -508,8 +508,8 @@ public final class Records {
                 || isMoving(row)) {
             return false;
         }
-        return row.permit() == Permit.HELD
-                || (row.permit() == Permit.SCARCE && board().seats <= 0)
+        return row.permit() == CallPermit.HELD
+                || (row.permit() == CallPermit.SCARCE && board().seats <= 0)
                 || clock.windowOpens() != null;
     }
 
@@ -539,7 +539,7 @@ public final class Records {
             readers.all()
                     .filter(row -> row.getFrom() == EXPECTED)
                     .forEach(row -> readers.putUnchecked(row.getKey(), null));
-            pending().forEach(row -> put(row.after(new TargetEvent.Permitted(Permit.HELD))));
+            pending().forEach(row -> put(row.after(new TargetEvent.Permitted(CallPermit.HELD))));
         }
     }
 

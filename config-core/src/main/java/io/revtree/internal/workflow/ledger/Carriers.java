@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.ledger;
 
+import com.google.protobuf.ByteString;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.workflow.due.CommitState;
@@ -15,8 +16,8 @@ import io.revtree.internal.workflow.plan.Change;
 import io.revtree.internal.workflow.plan.Failure;
 import io.revtree.internal.workflow.plan.Planner;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.CallState;
-import io.revtree.internal.workflow.state.Permit;
 import io.revtree.internal.workflow.state.TargetEvent;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Cursor;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The link between the targets of a ledger and the {@link Planner}. It tells the planner what each edited target carries and whether its
@@ -54,7 +56,7 @@ final class Carriers {
                 records.planner(new Batch.Start(RecordIds.bytes(head.commit().id()), now), passed -> {
                     rollbacks.notePass(passed);
                     loads.unexpect(passed);
-                    if (records.pending(passed.path()) != null
+                    if (records.targets().permit(passed.path()) != null
                             || !passed.changes().equals(passed.tried())) {
                         records.noteEdited(passed.path());
                     }
@@ -81,19 +83,21 @@ final class Carriers {
             edited = records.takeEdited();
             forEachUnit(head.readingAhead(List.copyOf(edited), records), unit -> describe(unit, false));
             planner.settle();
-            edited.addAll(records.storedBoard().takeEdited());
+            edited.addAll(records.storedBoard().takeMoved());
             forEachUnit(edited.stream(), this::grant);
         } while (!edited.isEmpty());
     }
 
     /** Gives a target its first carrier while a comparison has its node at hand, so that no later step reads the fleet again. */
-    void compared(TargetState row) {
+    void compared(TargetState row, ByteString digest, @Nullable Result last) {
         if (!row.isApplied()
                 && !row.isInvolved()
                 && records.hasPlan()
                 && records.carrier(row.path()) == null
-                && row.permit() == Permit.HELD) {
-            describe(List.of(records.state(row.path())), false);
+                && last != null
+                && !row.device().isUncertain()) {
+            planner.wants(row.path(), loads.first(row, digest, last), false);
+            planner.sighted(row.path(), records.presence(row), false);
             records.noteFollowed(row.path());
         }
     }
@@ -183,9 +187,12 @@ final class Carriers {
 
     /** The targets of a move get the weakest of their permits, since the first call lets all others follow. */
     private void grant(List<TargetState> unit) {
-        Permit weakest = Permit.FREE;
+        CallPermit weakest = CallPermit.FREE;
         for (TargetState row : unit) {
-            planner.sighted(row.path(), records.presence(row));
+            planner.sighted(
+                    row.path(),
+                    records.presence(row),
+                    row.hasError() && row.trouble().attempts() > 0);
             if (row.isApplied()) {
                 planner.has(row.path());
             } else if (!row.isRunning() && !(row.call() instanceof CallState.Refused)) {
@@ -196,10 +203,10 @@ final class Carriers {
         }
         for (TargetState row : unit) {
             Carrier carrier = records.carrier(row.path());
-            Permit permit = carrier == null ? Permit.HELD : weakest;
+            CallPermit permit = carrier == null ? CallPermit.HELD : weakest;
             if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !loads.isRepeated(row))) {
                 boolean rests =
-                        permit == Permit.ADMITTED && (row.waits() || row.call() instanceof CallState.BackingOff);
+                        permit == CallPermit.ADMITTED && (row.waits() || row.call() instanceof CallState.BackingOff);
                 records.targets()
                         .put(
                                 (rests ? row.after(new TargetEvent.Retried()) : row)
@@ -209,24 +216,24 @@ final class Carriers {
         }
     }
 
-    private static Permit permit(Carrier carrier) {
+    private static CallPermit permit(Carrier carrier) {
         return switch (carrier.stage()) {
             case WAITING ->
                 switch (carrier.invitation()) {
-                    case NONE -> Permit.HELD;
-                    case SCARCE -> Permit.SCARCE;
-                    case OPEN -> Permit.INVITED;
+                    case NONE -> CallPermit.HELD;
+                    case SCARCE -> CallPermit.SCARCE;
+                    case OPEN -> CallPermit.INVITED;
                 };
-            case PROBED -> Permit.INVITED;
-            case ADMITTED -> Permit.ADMITTED;
-            case CALLED -> Permit.CALLED;
-            case APPLIED, SUMMONED, ARRIVED -> Permit.HELD;
-            case FREE, FREE_CALLED -> Permit.FREE;
+            case PROBED -> CallPermit.INVITED;
+            case ADMITTED -> CallPermit.ADMITTED;
+            case CALLED -> CallPermit.CALLED;
+            case APPLIED, SUMMONED, ARRIVED -> CallPermit.HELD;
+            case FREE, FREE_CALLED -> CallPermit.FREE;
         };
     }
 
     void began(TargetState row) {
-        if (row.permit() != Permit.REPEATED) {
+        if (row.permit() != CallPermit.REPEATED) {
             planner.called(row.path());
             records.noteFollowed(row.path());
         }
@@ -239,6 +246,9 @@ final class Carriers {
             describe(Handovers.connected(records, path), false);
             if (!old.equals(records.carrier(path))) {
                 planner.sentAlso(path, loads.readByLastCall(path));
+            }
+            if (old.stage() == Carrier.Stage.CALLED && records.pending(path) == null) {
+                records.noteFollowed(path);
             }
         }
         if (old != null && old.isMember()) {

@@ -259,8 +259,10 @@ final class HeadComparison {
 
     private void compareSome(List<String> paths) {
         head.readingAhead(paths, records).forEach(path -> {
-            TargetState row = compare(path, head.digest(path), records.result(path));
-            carriers.ifPresent(all -> all.compared(row));
+            ByteString digest = head.digest(path);
+            Result last = records.result(path);
+            TargetState row = compare(path, digest, last);
+            carriers.ifPresent(all -> all.compared(row, digest, last));
         });
     }
 

@@ -26,6 +26,7 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.rollout.StoredBoard;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallState;
 import io.revtree.internal.workflow.state.TargetState;
@@ -59,6 +60,9 @@ public final class Ledger {
     private final String name;
     private final LedgerSubject subject;
     private final SideBranch<Records> side;
+
+    /** The board of the last transaction with the id of its result, until the next one takes it. */
+    private final AtomicReference<Map.@Nullable Entry<BlobId, StoredBoard>> written = new AtomicReference<>();
 
     /** The options of this instance, for records that it creates again. */
     private volatile RolloutPolicy policy = RolloutPolicy.STORED;
@@ -226,9 +230,15 @@ public final class Ledger {
         BranchHead fresh = refresh();
         AtomicReference<@Nullable HeadComparison> last = new AtomicReference<>();
         AtomicReference<@Nullable WaveClock> clock = new AtomicReference<>();
+        AtomicReference<@Nullable StoredBoard> board = new AtomicReference<>();
         Records committed = side.commitIfExists(
                 records -> {
                     subject.checkIsOf(name, records);
+                    var earlier = written.getAndSet(null);
+                    if (earlier != null && earlier.getKey().equals(records.storedId())) {
+                        records.storedBoard().inherit(earlier.getValue());
+                    }
+                    board.set(records.storedBoard());
                     if (savesCursor) {
                         records.saveCursor();
                     }
@@ -243,6 +253,7 @@ public final class Ledger {
         if (committed == null) {
             throw LedgerSubject.forgotten(name);
         }
+        written.set(Map.entry(committed.storedId(), Objects.requireNonNull(board.get())));
         return new Agenda(committed, Objects.requireNonNull(last.get()).head(), Objects.requireNonNull(clock.get()));
     }
 

@@ -10,8 +10,8 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.plan.Planner;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.WaveClock;
+import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.CallState;
-import io.revtree.internal.workflow.state.Permit;
 import io.revtree.internal.workflow.state.TargetEvent;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.internal.workflow.state.Transitions;
@@ -222,7 +222,9 @@ public final class LedgerEdit {
         TargetState old = state(path);
         TargetState due = old.after(new TargetEvent.Retried());
         records.put(
-                records.hasWaves() && old.isApplied() ? due.after(new TargetEvent.Permitted(Permit.REPEATED)) : due);
+                records.hasWaves() && old.isApplied()
+                        ? due.after(new TargetEvent.Permitted(CallPermit.REPEATED))
+                        : due);
     }
 
     /** The device of an agent belongs to one path, so no other target can share it. */

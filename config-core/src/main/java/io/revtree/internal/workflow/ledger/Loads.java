@@ -10,6 +10,7 @@ import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.ExpectedReads;
 import io.revtree.internal.workflow.due.InputChanges;
 import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.due.ReadChanges;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.ResealedDigests;
 import io.revtree.internal.workflow.due.Resealer;
@@ -20,7 +21,7 @@ import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.plan.Carrier.Load;
 import io.revtree.internal.workflow.plan.Change;
 import io.revtree.internal.workflow.plan.Ring;
-import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Applied;
 import io.revtree.ledger.LedgerProtos.Cursor;
@@ -52,14 +53,18 @@ final class Loads {
 
     private static final Load NONE = new Load(List.of(), Ring.UNSET, "", 0, ByteString.EMPTY);
 
+    private record SharedLoad(Load load, Inputs inputs) {}
+
     private final Records records;
     private final Timeline timeline;
     private final CommitState head;
     private final ResealedDigests digests;
     private final Rollbacks rollbacks;
     private final ExpectedReads expected;
+    private final ReadChanges readChanges;
     private final long firstUnseen;
     private @Nullable WaveField field;
+    private @Nullable SharedLoad reader;
     private List<Change> recent = List.of();
 
     Loads(Records records, Timeline timeline, ResealedDigests digests, Rollbacks rollbacks) {
@@ -68,6 +73,7 @@ final class Loads {
         this.head = timeline.head();
         this.digests = digests;
         this.rollbacks = rollbacks;
+        this.readChanges = new ReadChanges(timeline, digests);
         this.expected = new ExpectedReads(records, head);
         Cursor cursor = records.header().getCursor();
         this.firstUnseen = head.continues(cursor) ? cursor.getSequence() + 1 : 0;
@@ -113,6 +119,26 @@ final class Loads {
                 old != null && stored.hasPassed() ? old.load().since() : row.since());
     }
 
+    /** Returns the load of a target that was applied until this comparison. The readers of one changed node share all but their digests. */
+    Load first(TargetState row, ByteString digest, Result last) {
+        if (!digest.equals(last.getDigest()) || records.receipts().size() > 0) {
+            return of(records.state(row.path()), null, "", false);
+        }
+        Result passed = applied(row.path(), last);
+        if (reader == null
+                || reader.load.since() != row.since()
+                || !reader.inputs.getPassed().getReadsList().equals(passed.getReadsList())
+                || reader.load.changes().get(0).isOfTarget()) {
+            Load load = of(records.state(row.path()), null, "", false);
+            reader = new SharedLoad(load, parse(load.inputs()));
+        }
+        Inputs inputs = Inputs.newBuilder()
+                .setPassed(passed)
+                .setWanted(reader.inputs.getWanted().toBuilder().setDigest(digest))
+                .build();
+        return new Load(reader.load.changes(), ring(row.path()), "", row.since(), encode(inputs));
+    }
+
     /** Returns the load of a target whose passed input is not the applied one. */
     Load since(long since, Result passed, TargetState row) {
         Carrier old = records.carrier(row.path());
@@ -129,7 +155,7 @@ final class Loads {
 
     /** Returns whether a target only needs the input of its last success again, and has the permit for that. */
     boolean isRepeated(TargetState row) {
-        Result last = row.permit() == Permit.REPEATED ? records.result(row.path()) : null;
+        Result last = row.permit() == CallPermit.REPEATED ? records.result(row.path()) : null;
         return last != null
                 && head.isSameFor(row.path(), last)
                 && Records.appliedReads(last).stream().allMatch(head::isSame);
@@ -141,11 +167,16 @@ final class Loads {
         }
         return Result.newBuilder()
                 .setDigest(last.getFailed() ? REPLACED : last.getDigest())
-                .setApplied(Applied.newBuilder().setCommit(last.getApplied().getCommit()))
+                .setApplied(Applied.newBuilder().setCommit(mark(last)))
                 .addAllReads(Records.appliedReads(last).stream()
                         .filter(read -> isOutside(read.getRead(), path))
                         .toList())
                 .build();
+    }
+
+    /** Returns enough of the commit of an applied state to tell it from the next one. */
+    private static ByteString mark(Result last) {
+        return last.getApplied().getCommit().substring(0, last.hasApplied() ? Long.BYTES : 0);
     }
 
     /** Returns the input of a target before a commit, if the history still has it. */
@@ -202,8 +233,9 @@ final class Loads {
                 || !inputs.getWanted().getDigest().equals(inputs.getPassed().getDigest())) {
             inputs.getWanted().getReadsList().forEach(read -> records.expect(read.getRead(), path, true));
         }
-        InputChanges found = new InputChanges(path, inputs.getWanted(), timeline, digests);
-        List<Change> changes = found.since(inputs.getPassed(), () -> passedContent(path, inputs.getPassed(), since));
+        InputChanges found = new InputChanges(path, inputs.getWanted(), timeline, digests, readChanges);
+        List<Change> changes =
+                found.since(inputs.getPassed(), since - 1, () -> passedContent(path, inputs.getPassed(), since));
         if (!isTouched || !changes.isEmpty()) {
             changes = asNextCall(row, changes, found);
         }
@@ -225,8 +257,7 @@ final class Loads {
                 }))
                 .toList();
         recent = carried.equals(recent) ? recent : carried; // a fleet shares one list
-        return new Load(
-                recent, row.isApplied() && old != null ? old.ring() : ring(path), unit, since, inputs.toByteString());
+        return new Load(recent, row.isApplied() && old != null ? old.ring() : ring(path), unit, since, encode(inputs));
     }
 
     /** A device that comes to a path gets all fields, whatever the device before it had. */
@@ -239,7 +270,7 @@ final class Loads {
                     ? List.of(Change.ofTarget(Change.Kind.REPETITION, row.path()))
                     : changes;
         }
-        return found.since(Result.getDefaultInstance(), () -> ByteString.EMPTY).stream()
+        return found.since(Result.getDefaultInstance(), -1, () -> ByteString.EMPTY).stream()
                 .map(change -> change.isOfTarget() && !row.move().from().isEmpty()
                         ? Change.ofTarget(Change.Kind.ARRIVAL, row.path())
                         : change)
@@ -251,7 +282,7 @@ final class Loads {
         Result last = records.result(path);
         if (last != null
                 && passed.hasApplied()
-                && last.getApplied().getCommit().equals(passed.getApplied().getCommit())) {
+                && mark(last).equals(passed.getApplied().getCommit())) {
             return last.getApplied().getState();
         }
         try {
@@ -268,13 +299,13 @@ final class Loads {
     Set<Long> readByLastCall(String path) {
         return Stream.ofNullable(records.result(path))
                 .flatMap(last -> last.getReadsList().stream())
-                .map(read -> InputChanges.ofRead(read, head).id())
+                .map(read -> readChanges.of(read).id())
                 .collect(Collectors.toSet());
     }
 
-    /** Takes the reads that no call has made out of the index. */
+    /** Takes the reads that no call has made out of the index. Only an edited node has them, and its changes come before those of reads. */
     void unexpect(Carrier carrier) {
-        if (carrier.changes().stream().anyMatch(change -> change.kind() != Change.Kind.READ)) {
+        if (carrier.changes().isEmpty() || carrier.changes().get(0).kind() != Change.Kind.READ) {
             unexpect(carrier.path(), inputs(carrier));
         }
     }
@@ -298,12 +329,7 @@ final class Loads {
         if (state != null && state.era() == head.era() && state.isSameFor(carrier.path(), passed)) {
             inputs.setPassed(InputChanges.inputAt(state, carrier.path(), passed.getReadsList(), digests));
         }
-        return new Load(
-                old.changes(),
-                old.ring(),
-                old.unit(),
-                old.since(),
-                inputs.build().toByteString());
+        return new Load(old.changes(), old.ring(), old.unit(), old.since(), encode(inputs.build()));
     }
 
     Ring ring(String path) {
@@ -326,10 +352,37 @@ final class Loads {
     }
 
     private static Inputs inputs(@Nullable Carrier carrier) {
+        return carrier == null
+                ? Inputs.getDefaultInstance()
+                : parse(carrier.load().inputs());
+    }
+
+    /** Omits the equal parts, since a row of up to 192 bytes needs no object of its own. */
+    private static ByteString encode(Inputs inputs) {
+        Result wanted = inputs.getWanted();
+        boolean hasSameDigest = wanted.getDigest().equals(inputs.getPassed().getDigest());
+        boolean hasSameReads = wanted.getReadsList().equals(inputs.getPassed().getReadsList());
+        return inputs.toBuilder()
+                .setHasSameDigest(hasSameDigest)
+                .setHasSameReads(hasSameReads)
+                .setWanted(Result.newBuilder()
+                        .setDigest(hasSameDigest ? ByteString.EMPTY : wanted.getDigest())
+                        .addAllReads(hasSameReads ? List.of() : wanted.getReadsList()))
+                .build()
+                .toByteString();
+    }
+
+    private static Inputs parse(ByteString inputs) {
         try {
-            return carrier == null
-                    ? Inputs.getDefaultInstance()
-                    : Inputs.parseFrom(carrier.load().inputs());
+            Inputs stored = Inputs.parseFrom(inputs);
+            Result.Builder wanted = Result.newBuilder()
+                    .setDigest((stored.getHasSameDigest() ? stored.getPassed() : stored.getWanted()).getDigest())
+                    .addAllReads((stored.getHasSameReads() ? stored.getPassed() : stored.getWanted()).getReadsList());
+            return stored.toBuilder()
+                    .clearHasSameDigest()
+                    .clearHasSameReads()
+                    .setWanted(wanted)
+                    .build();
         } catch (InvalidProtocolBufferException e) {
             throw new CorruptObjectException("the inputs of a carrier are malformed: " + e.getMessage());
         }

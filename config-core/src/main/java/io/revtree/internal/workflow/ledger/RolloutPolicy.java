@@ -109,6 +109,7 @@ public final class RolloutPolicy {
      * @throws ReconcilerException if the instance cannot follow the stored one
      */
     void storeIn(String name, Records records) {
+        String before = records.hasWaves() ? RolloutReport.options(records) : "";
         Policy stored = records.header().getStaging().getPolicy();
         boolean followsStored = policy.getWaves().isEmpty() && records.hasWaves();
         if (excusesAbsent != records.header().getExcusesAbsent() && (excusesAbsent || !followsStored)) {
@@ -117,6 +118,14 @@ public final class RolloutPolicy {
         }
         if (!policy.getWaves().isEmpty()) {
             records.setPolicy(hasWaves() ? policy : null);
+            if ((stored.getHasCheck() && !policy.getHasCheck())
+                    || (!stored.getWindow().isEmpty() && policy.getWindow().isEmpty())
+                    || (!stored.getWaveBy().isEmpty() && policy.getWaveBy().isEmpty())) {
+                LOG.warn(
+                        "Reconciler {}: these options drop a safeguard for all instances, at once. The stored ones were: {}",
+                        name,
+                        before);
+            }
         } else if (stored.getHasCheck()) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,

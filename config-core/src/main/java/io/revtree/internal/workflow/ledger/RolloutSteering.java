@@ -15,7 +15,7 @@ import io.revtree.internal.workflow.plan.Planner;
 import io.revtree.internal.workflow.report.LedgerReport;
 import io.revtree.internal.workflow.report.RolloutReport;
 import io.revtree.internal.workflow.rollout.WaveClock;
-import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.Rollout;
@@ -105,7 +105,7 @@ final class RolloutSteering {
             TargetState row = records.state(target);
             boolean waits = records.isHeld(row, clock)
                     || (!row.permit().isFree() && records.isAbsent(row))
-                    || (records.hasAgents() && row.permit() == Permit.ADMITTED);
+                    || (records.hasAgents() && row.permit() == CallPermit.ADMITTED);
             if (waits || row.isRunning()) {
                 Handovers.connected(records, target).forEach(each -> planner.free(each.path()));
             }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +44,8 @@ public final class Board {
     /** True from an edit that may have taken the last carrier from a halt or a member, until {@link Planner#settle}. */
     boolean needsReview;
 
+    private volatile @Nullable List<Carrier> staged;
+
     public Board(Map<String, Carrier> carriers, Map<Long, Halt> halts, Map<Long, Batch> batches, Proofs proofs) {
         this.carriers = carriers;
         this.halts = halts;
@@ -53,18 +55,25 @@ public final class Board {
 
     /** Returns the carriers that need a wave. Later edits do not show in the list. */
     public List<Carrier> staged() {
-        return carriers.values().stream().filter(carrier -> !carrier.isFree()).toList();
+        List<Carrier> known = staged;
+        if (known == null) {
+            known = carriers.values().stream()
+                    .filter(carrier -> !carrier.isFree())
+                    .toList();
+            staged = known;
+        }
+        return known;
     }
 
     List<Carrier> wave() {
         return members == 0
                 ? List.of()
-                : carriers.values().stream().filter(Carrier::isMember).toList();
+                : staged().stream().filter(Carrier::isMember).toList();
     }
 
     Set<Long> carriedKeys() {
         Set<Long> keys = new HashSet<>();
-        staged().stream().map(Carrier::changes).distinct().forEach(changes -> keys.addAll(Change.sizedKeys(changes)));
+        LastResult.forEachRun(staged(), Carrier::changes, (changes, count) -> keys.addAll(Change.sizedKeys(changes)));
         return keys;
     }
 
@@ -74,7 +83,7 @@ public final class Board {
                 .filter(member -> member.stage() == Stage.APPLIED)
                 .toList();
         Set<Long> keys = new HashSet<>();
-        applied.forEach(member -> keys.addAll(Change.keys(member.sent())));
+        LastResult.forEachRun(applied, Carrier::sent, (sent, count) -> keys.addAll(Change.keys(sent)));
         Stream<String> sound = proofs.targetsWith(keys).filter(path -> {
             Carrier carrier = carriers.get(path);
             return carrier == null || !(carrier.isTouched() || carrier.isAbsent());
@@ -96,8 +105,13 @@ public final class Board {
         }
         count(old, -1);
         count(next, 1);
-        carriers.compute(path, (same, replaced) -> next);
-        isChosen &= Objects.equals(asChosen(old), asChosen(next));
+        staged = null;
+        if (next == null) {
+            carriers.remove(path);
+        } else {
+            carriers.put(path, next);
+        }
+        isChosen = isChosen && Objects.equals(asChosen(old), asChosen(next));
         if (!needsReview
                 && old != null
                 && !old.isFree()
@@ -105,7 +119,8 @@ public final class Board {
             needsReview = old.isOnTrial()
                     || halts.values().stream()
                             .anyMatch(halt -> old.changes().stream()
-                                    .anyMatch(change -> halt.changes().containsKey(change.id())));
+                                    .anyMatch(change -> halt.changes().containsKey(change.id())
+                                            || (halt.isStop() && halt.places().contains(change.place()))));
         }
     }
 
@@ -132,23 +147,27 @@ public final class Board {
                 .sorted(Comparator.comparingLong(Change::commit))
                 .forEach(change -> byPlace.computeIfAbsent(
                         change.place(), place -> byCommit.computeIfAbsent(change.commit(), commit -> ++lastBatch)));
-        List<Carrier> staged = byPlace.isEmpty() ? List.of() : staged();
-        for (Carrier carrier : staged) {
-            for (Change change : carrier.changes()) {
-                Long number = change.batch() == 0 ? byCommit.get(change.commit()) : null;
-                if (number != null) {
-                    byPlace.putIfAbsent(change.place(), number);
-                }
-            }
+        if (byPlace.isEmpty()) {
+            return;
         }
+        LastResult.forEachRun(
+                staged(),
+                Carrier::changes,
+                (changes, count) -> changes.forEach(change -> {
+                    Long number = change.batch() == 0 ? byCommit.get(change.commit()) : null;
+                    if (number != null) {
+                        byPlace.putIfAbsent(change.place(), number);
+                    }
+                }));
         byCommit.values().forEach(number -> batches.put(number, new Batch(number, start, List.of())));
         Predicate<Change> joins = change -> change.batch() == 0 && byPlace.containsKey(change.place());
-        for (Carrier carrier : staged) {
-            if (carrier.isTouched() || carrier.changes().stream().anyMatch(joins)) {
-                put(carrier.mapped(
-                        change ->
-                                joins.test(change) ? change.inBatch(byPlace.getOrDefault(change.place(), 0L)) : change,
-                        carrier.load().since()));
+        var concerns = new LastResult<>(changes -> changes.stream().anyMatch(joins));
+        var numbered = new LastResult<>(changes -> changes.stream()
+                .map(change -> joins.test(change) ? change.inBatch(byPlace.getOrDefault(change.place(), 0L)) : change)
+                .toList());
+        for (Carrier carrier : staged()) {
+            if (carrier.isTouched() || concerns.apply(carrier.changes())) {
+                put(carrier.mapped(numbered, carrier.load().since()));
             }
         }
     }
@@ -156,10 +175,10 @@ public final class Board {
     /** Deletes the batches that no carrier and no halt names. */
     void forgetBatches() {
         Set<Long> unused = new HashSet<>(batches.keySet());
-        for (Carrier carrier : staged()) {
-            carrier.changes().forEach(change -> unused.remove(change.batch()));
-            carrier.sent().forEach(change -> unused.remove(change.batch()));
-            carrier.failedWith().forEach(change -> unused.remove(change.batch()));
+        for (var named :
+                List.<Function<Carrier, List<Change>>>of(Carrier::changes, Carrier::sent, Carrier::failedWith)) {
+            LastResult.forEachRun(
+                    staged(), named, (changes, count) -> changes.forEach(change -> unused.remove(change.batch())));
         }
         halts.values().forEach(halt -> halt.batches().forEach(unused::remove));
         unused.forEach(batches::remove);
@@ -167,16 +186,20 @@ public final class Board {
 
     /** Counts the verdict on some carriers for the batches of the changes that they have tried. */
     void tally(List<Carrier> judged, boolean hasPassed) {
-        judged.stream()
-                .filter(carrier -> carrier.counts() || !hasPassed)
-                .flatMap(carrier -> carrier.tried().stream().map(Change::batch).distinct())
-                .collect(Collectors.groupingBy(number -> number, Collectors.counting()))
-                .forEach((number, count) -> batches.computeIfPresent(
-                        number,
-                        (same, batch) -> batch.plus(new Batch.Tally(
-                                lastWave,
-                                hasPassed ? count : 0,
-                                hasPassed ? 0 : count,
-                                judged.get(0).ring().text()))));
+        Map<Long, Long> counts = new HashMap<>();
+        LastResult.forEachRun(
+                judged,
+                carrier -> carrier.counts() || !hasPassed ? carrier.tried() : List.of(),
+                (tried, count) -> tried.stream()
+                        .map(Change::batch)
+                        .distinct()
+                        .forEach(number -> counts.merge(number, count, Long::sum)));
+        counts.forEach((number, count) -> batches.computeIfPresent(
+                number,
+                (same, batch) -> batch.plus(new Batch.Tally(
+                        lastWave,
+                        hasPassed ? count : 0,
+                        hasPassed ? 0 : count,
+                        judged.get(0).ring().text()))));
     }
 }

@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.plan;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -172,7 +173,7 @@ public record Carrier(
         return at(Stage.WAITING, List.of()).with(Invitation.NONE);
     }
 
-    Carrier entering(long wave) {
+    public Carrier entering(long wave) {
         return new Carrier(
                 path,
                 load,
@@ -197,9 +198,8 @@ public record Carrier(
     }
 
     /** Returns the carrier with an edit of all the changes that it names. */
-    Carrier mapped(UnaryOperator<Change> edit, long since) {
-        UnaryOperator<List<Change>> all =
-                list -> list.isEmpty() ? list : list.stream().map(edit).toList();
+    Carrier mapped(Function<List<Change>, List<Change>> edit, long since) {
+        UnaryOperator<List<Change>> all = list -> list.isEmpty() ? list : edit.apply(list);
         return with(new Load(all.apply(changes()), load.ring, load.unit, since, load.inputs))
                 .at(stage, all.apply(sent))
                 .failed(

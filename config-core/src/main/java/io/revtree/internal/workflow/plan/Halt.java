@@ -23,7 +23,7 @@ public record Halt(
         Set<String> places,
         Set<String> targets) {
 
-    /** Returns whether an admin has caused the halt, and has to end it. */
+    /** Returns whether an admin has caused the halt. */
     public boolean isStop() {
         return cause == Failure.Cause.INTERRUPTED;
     }

@@ -72,7 +72,7 @@ record Halts(Board board, WaveRules rules) {
 
     private String reason(Cause cause, long failed) {
         return failed <= rules.tolerance()
-                ? "no target of the wave was applied with this change"
+                ? "no target has succeeded with this change, so its failure is not tolerated"
                 : failed + (failed == 1 ? " target" : " targets") + " failed"
                         + (cause == Cause.LATE ? " or took more than " + rules.timeout() : "");
     }
@@ -96,7 +96,7 @@ record Halts(Board board, WaveRules rules) {
         add(failed.stream().map(Carrier::failedWith), failed.stream().map(Carrier::path), cause, reason, error);
     }
 
-    /** Begins a halt for the changes of a batch that only an admin ends. The targets that have them can still be corrected. */
+    /** Begins a halt for the changes of a batch. The targets that have them can still be corrected. */
     void stop(long batch, String reason) {
         UnaryOperator<List<Change>> own = changes ->
                 changes.stream().filter(change -> change.batch() == batch).toList();
@@ -155,10 +155,19 @@ record Halts(Board board, WaveRules rules) {
         return !over.isEmpty();
     }
 
+    /** A further edit must not end a stop, so that lasts until nothing is under way in its places. */
+    private boolean isInUse(Set<String> places) {
+        return board.carriers.values().stream()
+                .flatMap(carrier -> carrier.changes().stream())
+                .anyMatch(change -> places.contains(change.place()));
+    }
+
     /** Ends the halts and trials whose changes are gone, and takes back the permissions that a halt or a suspect has overtaken. */
     void review() {
         Set<Long> carried = board.carriedKeys();
-        end(halt -> !halt.isStop() && !carried.containsAll(halt.changes().keySet()));
+        end(halt -> halt.isStop()
+                ? !isInUse(halt.places())
+                : !carried.containsAll(halt.changes().keySet()));
         List<Carrier> staged = board.staged();
         Holds holds = new Holds(staged, board.halts.values(), rules);
         for (Carrier carrier : staged) {

@@ -89,13 +89,17 @@ public final class Planner {
         return carrier.isFree() ? carrier : carrier.interrupted(board.lastWave).at(Stage.FREE, List.of());
     }
 
-    /** Sets the presence of a target. A late one that still wants its changes has returned only when it has them. */
-    public void sighted(String path, Presence presence) {
+    /**
+     * Sets the presence of a target. The return of a late one ends its halts.
+     *
+     * @param isFailing whether a call with its wanted input has failed, so that only a success is a return
+     */
+    public void sighted(String path, Presence presence, boolean isFailing) {
         edit(path, old -> {
             if (old.presence() == presence) {
                 return old;
             }
-            if (old.isAbsent() && old.hasFailed(Cause.LATE) && (old.isFree() || old.weighs(Weight.CORRECTED))) {
+            if (old.isAbsent() && old.hasFailed(Cause.LATE) && !isFailing) {
                 retry(path::equals);
             }
             return (presence == Presence.ABSENT && old.stage() == Stage.ADMITTED ? old.waiting() : old).with(presence);
@@ -222,8 +226,9 @@ public final class Planner {
 
     private void edit(String path, Function<Carrier, @Nullable Carrier> edit) {
         Carrier old = board.carriers.get(path);
-        if (old != null) {
-            board.put(path, edit.apply(old));
+        Carrier next = old == null ? null : edit.apply(old);
+        if (old != null && !old.equals(next)) {
+            board.put(path, next);
         }
     }
 
@@ -324,10 +329,12 @@ public final class Planner {
         }
         board.lastWave += choice.members.isEmpty() ? 0 : 1;
         choice.members.forEach(member -> board.put(member.entering(board.lastWave)));
-        board.beginBatches(
-                choice.members.stream()
-                        .flatMap(member -> (member.isOnTrial() ? member.sent() : member.changes()).stream()),
-                start);
+        List<Change> entering = new ArrayList<>();
+        LastResult.forEachRun(
+                choice.members,
+                member -> member.isOnTrial() ? member.sent() : member.changes(),
+                (changes, count) -> entering.addAll(changes));
+        board.beginBatches(entering.stream(), start);
         board.forgetBatches();
         board.seats = choice.seats;
         board.isChosen = true;
@@ -390,7 +397,11 @@ public final class Planner {
     /** Forgets the sequences of commits, which mean nothing on a branch that was reset. */
     public void forgetCommits() {
         List.copyOf(board.carriers.values())
-                .forEach(carrier -> board.put(carrier.mapped(change -> change.madeBy(0, false), 0)));
+                .forEach(carrier -> board.put(carrier.mapped(
+                        changes -> changes.stream()
+                                .map(change -> change.madeBy(0, false))
+                                .toList(),
+                        0)));
     }
 
     /** Replaces the texts that may quote a value, which has become a secret. */

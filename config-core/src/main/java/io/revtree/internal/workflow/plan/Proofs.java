@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.plan;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,12 +50,19 @@ public record Proofs(Map<Long, Cohort> cohorts) {
                 }
             }
         }
-        passed.forEach((target, changes) -> {
+        var proved = new LastResult<>(changes -> {
             Set<Long> keys = Change.sizedKeys(changes);
             // Changes that are yet to come would inherit the proof of an unnumbered batch.
             changes.forEach(change -> keys.remove(change.inBatch(0).batchGroup()));
             keys.retainAll(carried);
-            keys.addAll(earlier.getOrDefault(target, Set.of()));
+            return keys;
+        });
+        passed.forEach((target, changes) -> {
+            Set<Long> keys = proved.apply(changes);
+            if (earlier.containsKey(target)) {
+                keys = new HashSet<>(keys);
+                keys.addAll(earlier.get(target));
+            }
             next.computeIfAbsent(keys, first -> new ArrayList<>()).add(target);
         });
         Map<Long, Cohort> kept = new HashMap<>();

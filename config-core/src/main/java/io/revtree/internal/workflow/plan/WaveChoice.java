@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +55,9 @@ final class WaveChoice {
     /** The places that the wave has left, for the keys that have more carriers than places. */
     private final Map<Long, Long> room = new HashMap<>();
 
+    private final LastResult<List<Long>> limited = new LastResult<>(changes ->
+            Change.sizedKeys(changes).stream().filter(room::containsKey).toList());
+
     /** @param staged the carriers, of which none is a member or free */
     WaveChoice(List<Carrier> staged, Map<Long, Long> proofs, Collection<Halt> halts, WaveRules rules) {
         holds = new Holds(staged, halts, rules);
@@ -89,12 +91,10 @@ final class WaveChoice {
 
     private void measureRoom(List<Carrier> staged, Map<Long, Long> proofs, WaveSizes sizes) {
         Map<Long, Long> waiting = new HashMap<>();
-        staged.stream()
-                .collect(Collectors.groupingBy(
-                        carrier -> carrier.weighs(Failure.Weight.ACCEPTED) ? untried(carrier) : carrier.changes(),
-                        Collectors.counting()))
-                .forEach((changes, count) ->
-                        Change.sizedKeys(changes).forEach(key -> waiting.merge(key, count, Long::sum)));
+        LastResult.forEachRun(
+                staged,
+                carrier -> carrier.weighs(Failure.Weight.ACCEPTED) ? untried(carrier) : carrier.changes(),
+                (changes, count) -> Change.sizedKeys(changes).forEach(key -> waiting.merge(key, count, Long::sum)));
         // A device keeps the change of its running call, even if the tree has taken it away.
         for (Carrier carrier : staged) {
             if (!carrier.sent().isEmpty()) {
@@ -188,7 +188,7 @@ final class WaveChoice {
     }
 
     private void admit(Unit unit) {
-        Set<Long> keys = limitedKeys(unit, Carrier::changes);
+        List<Long> keys = limitedKeys(unit, Carrier::changes);
         if (fits(keys)) {
             take(keys);
             members.addAll(unit.carriers);
@@ -203,7 +203,7 @@ final class WaveChoice {
         boolean mixesRings = invited.stream().map(Unit::ring).distinct().count() > 1;
         seats = mixesRings ? 1 : seats;
         for (Unit unit : invited) {
-            Set<Long> keys = limitedKeys(unit, WaveChoice::untried);
+            List<Long> keys = limitedKeys(unit, WaveChoice::untried);
             keys.forEach(key -> seats = Math.min(seats, room.getOrDefault(key, seats)));
             Invitation invitation = keys.isEmpty() && !mixesRings ? Invitation.OPEN : Invitation.SCARCE;
             // Without an invitation, the end of a running call leads to a new choice, which can use its room and its
@@ -215,23 +215,26 @@ final class WaveChoice {
         }
     }
 
-    private Set<Long> limitedKeys(Unit unit, Function<Carrier, List<Change>> changes) {
-        if (room.isEmpty()) {
-            return Set.of();
+    private List<Long> limitedKeys(Unit unit, Function<Carrier, List<Change>> changes) {
+        return limited.apply(
+                unit.carriers.size() == 1
+                        ? changes.apply(unit.carriers.get(0))
+                        : unit.carriers.stream()
+                                .map(changes)
+                                .flatMap(List::stream)
+                                .toList());
+    }
+
+    private boolean fits(List<Long> keys) {
+        for (Long key : keys) {
+            if (room.getOrDefault(key, 1L) <= 0) {
+                return false;
+            }
         }
-        Set<Long> keys = Change.sizedKeys(changes.apply(unit.carriers.get(0)));
-        unit.carriers
-                .subList(1, unit.carriers.size())
-                .forEach(carrier -> keys.addAll(Change.sizedKeys(changes.apply(carrier))));
-        keys.retainAll(room.keySet());
-        return keys;
+        return true;
     }
 
-    private boolean fits(Set<Long> keys) {
-        return keys.stream().allMatch(key -> room.getOrDefault(key, 1L) > 0);
-    }
-
-    private void take(Set<Long> keys) {
+    private void take(Collection<Long> keys) {
         keys.forEach(key -> room.computeIfPresent(key, (same, places) -> places - 1));
     }
 }

@@ -12,6 +12,7 @@ import io.revtree.internal.workflow.plan.Change;
 import io.revtree.internal.workflow.plan.Failure;
 import io.revtree.internal.workflow.plan.Halt;
 import io.revtree.internal.workflow.plan.Holds;
+import io.revtree.internal.workflow.plan.LastResult;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.TargetState;
@@ -182,13 +183,12 @@ public final class RolloutReport {
     /** Returns the roll-outs that are halted, or have a target for which a wave will wait; the oldest first. */
     public List<Rollout> open() {
         Map<Long, List<Carrier>> byBatch = new HashMap<>();
+        var batches = new LastResult<>(
+                changes -> changes.stream().map(Change::batch).distinct().toList());
         for (Carrier carrier : staged) {
-            (carrier.isMember() ? carrier.tried() : carrier.changes())
-                    .stream()
-                            .map(Change::batch)
-                            .distinct()
-                            .forEach(number -> byBatch.computeIfAbsent(number, first -> new ArrayList<>())
-                                    .add(carrier));
+            batches.apply(carrier.isMember() ? carrier.tried() : carrier.changes())
+                    .forEach(number -> byBatch.computeIfAbsent(number, first -> new ArrayList<>())
+                            .add(carrier));
         }
         Map<Long, Halt> halts = new HashMap<>();
         board.halts.values().forEach(halt -> halt.batches().forEach(number -> halts.put(number, halt)));

@@ -9,9 +9,10 @@ import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.plan.Change;
 import io.revtree.internal.workflow.plan.Failure;
 import io.revtree.internal.workflow.plan.Halt;
+import io.revtree.internal.workflow.plan.LastResult;
 import io.revtree.internal.workflow.plan.Proofs;
 import io.revtree.internal.workflow.plan.Ring;
-import io.revtree.internal.workflow.state.Permit;
+import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.TargetKeys;
 import io.revtree.internal.workflow.state.TargetTable;
 import io.revtree.ledger.LedgerProtos.BatchRow;
@@ -33,10 +34,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Board} of one state of the records. It alone knows the stored rows. An ordinary call in a wave edits none of them: the permit
- * of its target tells how far it has come. Only reads are thread-safe.
+ * The {@link Board} of one state of the records. It alone knows the stored rows. An ordinary member of a wave edits none of them: the
+ * permit of its target tells how far it has come. Only reads are thread-safe.
  */
 public final class StoredBoard {
 
@@ -46,6 +49,8 @@ public final class StoredBoard {
     private final TableMap<Long, Batch, BatchRow> batches;
     private final TableMap<Long, Proofs.Cohort, ProofRow> proofs;
     private final Board board;
+    private List<String> moved = new ArrayList<>();
+    private final LastResult<List<ChangeRow>> encoded = new LastResult<>(StoredBoard::rows);
 
     /** The last list of changes that was decoded. Neighbours mostly share it, which saves memory and comparisons. */
     private volatile Map.Entry<List<ChangeRow>, List<Change>> recent = Map.entry(List.of(), List.of());
@@ -54,13 +59,13 @@ public final class StoredBoard {
     public StoredBoard(Tree tree, Header.Builder header, TargetTable targets) {
         TargetTable unedited = new TargetTable(tree, header);
         this.targets = targets;
+        Plan plan = header.getStaging().getPlan();
         carriers = new TableMap<>(
                 new SideTable<>(tree, Header.CARRIERS_FIELD_NUMBER, CarrierRow.class),
                 new TableMap.Codec<>(
-                        TargetKeys::key,
-                        StoredBoard::path,
-                        row -> carrier(row, unedited),
-                        (path, carrier) -> row(carrier)));
+                        TargetKeys::key, StoredBoard::path, this::carrier, (path, carrier) -> row(carrier)),
+                stored -> plan.getMembers() == 0 ? stored : implied(stored, unedited, plan.getLastWave()),
+                this::noteStage);
         halts = numbered(
                 new SideTable<>(tree, Header.HALTS_FIELD_NUMBER, HaltRow.class),
                 HaltRow::getKey,
@@ -81,7 +86,6 @@ public final class StoredBoard {
                         .addAllTargets(cohort.targets())
                         .build());
         board = new Board(carriers, halts, batches, new Proofs(proofs));
-        Plan plan = header.getStaging().getPlan();
         board.lastBatch = header.getStaging().getCount();
         board.lastWave = plan.getLastWave();
         board.lastHalt = plan.getLastHalt();
@@ -100,16 +104,31 @@ public final class StoredBoard {
                         hex,
                         row -> HexFormat.fromHexDigitsToLong(key.apply(row)),
                         decode,
-                        (number, value) -> encode.apply(hex.apply(number), value)));
+                        (number, value) -> encode.apply(hex.apply(number), value)),
+                UnaryOperator.identity(),
+                (old, value) -> {});
     }
 
     public Board board() {
         return board;
     }
 
-    /** Returns the paths of the carriers that were edited since the last call. */
-    public Set<String> takeEdited() {
-        return carriers.takeEdited();
+    /** Takes the decoded carriers of the transaction that has written this state, so that a choice need not read them again. */
+    public void inherit(StoredBoard writer) {
+        carriers.inherit(writer.carriers);
+    }
+
+    private void noteStage(@Nullable Carrier old, Carrier next) {
+        if (old == null ? next.isFree() : old.stage() != next.stage() || old.invitation() != next.invitation()) {
+            moved.add(next.path());
+        }
+    }
+
+    /** Returns the paths of the carriers that have got another stage or invitation since the last call. */
+    public List<String> takeMoved() {
+        List<String> taken = moved;
+        moved = new ArrayList<>();
+        return taken;
     }
 
     public boolean hasEditedHalts() {
@@ -143,17 +162,17 @@ public final class StoredBoard {
     public Tree writeTo(Tree tree) {
         return carriers.writeTo(
                 halts.writeTo(batches.writeTo(proofs.writeTo(tree))),
-                (row, carrier) -> carrier.isOnTrial() && carrier(row, targets).equals(carrier));
+                stored -> board.members == 0 ? stored : implied(stored, targets, board.lastWave));
     }
 
     private static String path(CarrierRow row) {
         return TargetKeys.path(row.getKey(), row.getPath());
     }
 
-    private Carrier carrier(CarrierRow row, TargetTable permits) {
+    private Carrier carrier(CarrierRow row) {
         FailureRow failure = row.getFailure();
         Ring ring = row.getRing().isEmpty() ? Ring.UNSET : new Ring(row.getRingNumber(), row.getRing());
-        Carrier carrier = new Carrier(
+        return new Carrier(
                 path(row),
                 new Carrier.Load(changes(row.getChangesList()), ring, row.getUnit(), row.getSince(), row.getInputs()),
                 Carrier.Stage.values()[row.getStage()],
@@ -168,17 +187,25 @@ public final class StoredBoard {
                 Carrier.Presence.values()[row.getPresence()],
                 Carrier.Invitation.values()[row.getInvitation()],
                 row.getTurn());
-        Permit permit = carrier.stage() == Carrier.Stage.ADMITTED ? permits.permit(carrier.path()) : Permit.HELD;
-        return permit == null || permit == Permit.CALLED
-                ? carrier.at(permit == null ? Carrier.Stage.APPLIED : Carrier.Stage.CALLED, carrier.changes())
-                : carrier;
     }
 
-    private static CarrierRow row(Carrier carrier) {
+    /** Returns the carrier that a row stands for while a wave is open. */
+    private static Carrier implied(Carrier stored, TargetTable permits, long wave) {
+        CallPermit permit = stored.isTouched() || stored.isFree() ? CallPermit.HELD : permits.permit(stored.path());
+        if (permit != null && !permit.isAwaited()) {
+            return stored;
+        }
+        Carrier member = stored.entering(wave);
+        return permit == CallPermit.ADMITTED
+                ? member
+                : member.at(permit == null ? Carrier.Stage.APPLIED : Carrier.Stage.CALLED, stored.changes());
+    }
+
+    private CarrierRow row(Carrier carrier) {
         CarrierRow.Builder row = CarrierRow.newBuilder()
                 .setKey(TargetKeys.key(carrier.path()))
                 .setPath(TargetKeys.longPath(carrier.path()))
-                .addAllChanges(rows(carrier.changes()))
+                .addAllChanges(encoded.apply(carrier.changes()))
                 .setRingNumber(carrier.ring().number())
                 .setRing(carrier.ring().text())
                 .setUnit(carrier.load().unit())

@@ -44,7 +44,7 @@ public sealed interface TargetEvent {
     /** An admin has dropped the removal of a device that is gone. */
     record GivenUp() implements OfTree {}
 
-    record Permitted(Permit permit) implements OfTree {}
+    record Permitted(CallPermit permit) implements OfTree {}
 
     /** An operator has ended a pause, and has seen the removals if their brake caused it. */
     record Resumed(boolean acceptsRemovals) implements OfTree {}

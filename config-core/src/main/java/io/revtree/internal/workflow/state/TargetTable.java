@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TargetTable {
 
-    private static final List<Permit> PERMITS = List.of(Permit.values());
+    private static final List<CallPermit> PERMITS = List.of(CallPermit.values());
 
     private final SideTable<Pending> rows;
     private final Header.Builder header;
@@ -33,7 +33,7 @@ public final class TargetTable {
         return decodeAny(rows.get(TargetKeys.key(path)));
     }
 
-    public @Nullable Permit permit(String path) {
+    public @Nullable CallPermit permit(String path) {
         Pending row = rows.get(TargetKeys.key(path));
         return row == null ? null : PERMITS.get(row.getPermit());
     }

@@ -63,7 +63,7 @@ public final class Transitions {
     private final Set<Effect> effects = EnumSet.noneOf(Effect.class);
     private CallState call;
     private MoveState move;
-    private Permit permit;
+    private CallPermit permit;
     private long since;
     private long sinceTime;
     private long rollback;
@@ -368,7 +368,7 @@ public final class Transitions {
     private void forgetCalls() {
         dueAtOnce();
         noteError("", 0, false);
-        permit = Permit.HELD;
+        permit = CallPermit.HELD;
         refusedBefore = 0;
         countsForBrake = false;
         mayBeWiped = false;

@@ -191,7 +191,7 @@ final class ModelFleet {
                 continue;
             }
             describe(host, false, false);
-            planner.sighted(host, off.contains(host) ? Presence.ABSENT : Presence.PRESENT);
+            planner.sighted(host, off.contains(host) ? Presence.ABSENT : Presence.PRESENT, false);
             if (needsCall(host)) {
                 planner.lacks(host);
             } else if (!has(device(host), REFUSED)) {
@@ -263,7 +263,7 @@ final class ModelFleet {
         devices.put(host, wanted(host));
         repeated.remove(host);
         called.add(host);
-        planner.sighted(host, Presence.PRESENT);
+        planner.sighted(host, Presence.PRESENT, false);
         planner.called(host);
         if (has(device(host), REFUSED)) {
             planner.refused(host);

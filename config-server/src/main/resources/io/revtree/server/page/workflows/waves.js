@@ -129,7 +129,7 @@ function waveCard(reconciler, rollout, [first, last]) {
     </svg>
     <p>${isLater ? some(sum('targets'), 'target') : results(sum('targets'), sum('applied'), sum('failed'))}</p>
     <p class="facts">
-      ${isLater ? `waits for wave ${first - 1}` : isPresent ? outlook(reconciler, rollout) : mark('APPLIED', 'passed')}
+      ${isLater ? `waits for wave ${first - 1}` : isPresent ? outlook(reconciler, rollout) : sum('applied') ? mark('APPLIED', 'passed') : 'ended'}
     </p>
   </li>`;
 }
@@ -150,7 +150,11 @@ function picture(page, reconciler, rollout) {
     <p class="summary">
       <b>Roll-out ${rollout.number}</b>
       <span>${names(carries)}</span>
-      <span class="facts">began <a href=${places.link(`/commit/${rollout.commit}`)}>${span(rollout.began)} ago</a>${last ? ` · ${some(last, 'target')} absent or tolerated` : nothing}</span>
+      <span class="facts"
+        >began
+        <a href=${places.link(`/commit/${rollout.commit}`)}>${span(rollout.began)} ago</a
+        >${last ? ` · ${some(last, 'target')} absent or tolerated` : nothing}</span
+      >
       ${page.caller.role === 'admin' ? passButton(reconciler.name, rollout) : nothing}
     </p>
     <ol class="waves">

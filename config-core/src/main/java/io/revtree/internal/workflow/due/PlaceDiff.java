@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The differences between two versions of a target, by place: the path of a field without keys and positions. For one use by one thread. */
-public final class FieldChanges {
+public final class PlaceDiff {
 
     /** Most values of one place that are changes of their own. Its change of the kind {@code ELEMENTS} covers all. */
     private static final int VALUES_MAX = 32;
@@ -40,7 +40,7 @@ public final class FieldChanges {
     private final Map<String, Long> elements = new HashMap<>();
 
     /** Compares two deep reads of a node. The first is null for a node that did not exist. */
-    public FieldChanges(NodeType type, @Nullable Message from, Message to) {
+    public PlaceDiff(NodeType type, @Nullable Message from, Message to) {
         compareFields(type, "", "", from == null ? to.getDefaultInstanceForType() : from, to);
     }
 
@@ -122,6 +122,9 @@ public final class FieldChanges {
             } else if ((next == null ? old : next) instanceof Message) {
                 compare(child == null ? null : child.type(), place, within, old, next);
             } else {
+                if (old == null && field.isMapField()) {
+                    add(place, within, "+" + key); // a new key is a change also if each host has another value
+                }
                 add(place, within, next == null ? "-" + key : (field.isMapField() ? "+" + key : "") + SET + text(next));
             }
         }
