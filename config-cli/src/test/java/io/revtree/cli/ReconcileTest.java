@@ -544,6 +544,19 @@ class ReconcileTest {
         }
     }
 
+    @Test
+    void aRingOfZeroAndADroppedSafeguardAreWarnedOf() {
+        cli.run("set", "/profiles/guest", "vlan=0").commit();
+        try (RunningCommand first = start("/profiles/*", "true", "--waves", "1", "--wave-by", "vlan")) {
+            first.awaitPrinted("Targets whose vlan is 0 go last");
+            first.awaitPrinted("started");
+        }
+        try (RunningCommand second = start("/profiles/*", "true", "--waves", "1")) {
+            second.awaitPrinted("The stored ones were: --waves 1 --wave-by vlan");
+            second.awaitPrinted("started");
+        }
+    }
+
     private void refused(String arguments, int code, String... parts) {
         cli.run(("reconcile " + arguments).split(" ")).fails(code, parts);
     }

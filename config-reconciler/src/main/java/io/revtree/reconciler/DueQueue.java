@@ -6,11 +6,13 @@ import io.revtree.internal.workflow.ledger.Agenda;
 import io.revtree.internal.workflow.ledger.Agenda.Kind;
 import io.revtree.reconciler.internal.engine.Ranking;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +130,13 @@ final class DueQueue {
             } else if (nextTry == null) {
                 // A mended or retried target goes before those that only wait for their next try.
                 delayed.add(path, -elapsed());
+            } else if (nextTry.isBefore(clock.instant())) {
+                // Targets that were held together go in the order of their backoffs, so that all get a turn.
+                delayed.add(
+                        path,
+                        Math.max(
+                                0,
+                                elapsed() - TimeUnit.NANOSECONDS.convert(Duration.between(nextTry, clock.instant()))));
             } else {
                 delayed.add(
                         path,

@@ -7,10 +7,14 @@ import static io.revtree.simulation.StagedFleet.node;
 import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.reconciler.TargetAbsent;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.TargetStatus;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Devices that their driver does not reach, in the waves of {@link WavesTest}. */
@@ -133,5 +137,24 @@ class AbsentDevicesTest {
                     assertThat(fleet.reached(2000)).hasSize(10);
                     assertThat(fleet.rollouts().halted()).isNull();
                 });
+    }
+
+    @Test
+    void absentDevicesTakeTurnsAtTheOnlySeat() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            Set<String> silent = new TreeSet<>(fleet.devices.keySet());
+            fleet.duringCall = target -> {
+                if (silent.contains(StagedFleet.name(target.path()))) {
+                    fleet.scheduler.rest(TimeUnit.SECONDS.toNanos(3));
+                    throw new TargetAbsent("no answer");
+                }
+            };
+            fleet.setMtu(2000);
+            fleet.callsIn(60);
+            silent.remove("s9");
+            fleet.callsIn(60);
+
+            assertThat(fleet.reached(2000)).containsExactly("s9");
+        });
     }
 }

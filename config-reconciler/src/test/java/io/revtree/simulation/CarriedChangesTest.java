@@ -250,4 +250,20 @@ class CarriedChangesTest {
             assertThat(fleet.rollouts().open()).isEmpty();
         });
     }
+
+    @Test
+    void aFreedTargetThatChangesAgainCanHalt() throws InterruptedException {
+        fleet.run(2, push -> push, () -> {
+            fleet.off.add("s1");
+            fleet.setMtu(2000);
+            fleet.callsIn(12);
+            fleet.reconcilers().free(PUSH, path("s1"));
+            fleet.callsIn(1);
+            fleet.setVlan("s1", REFUSED);
+            fleet.off.clear();
+            fleet.callsIn(10);
+
+            assertThat(fleet.rollouts().open()).flatMap(Rollout::carries).containsExactly(OFFICE, "vlan");
+        });
+    }
 }

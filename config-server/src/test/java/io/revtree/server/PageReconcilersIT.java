@@ -336,6 +336,8 @@ class PageReconcilersIT {
 
             browser.find(".counts", "3 not fetched");
             browser.find(".facts", "not fetched by its agent");
+            browser.find(".counts", "3 absent");
+            browser.find(".facts .mark", "absent");
         }
     }
 }

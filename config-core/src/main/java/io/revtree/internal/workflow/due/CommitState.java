@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidPathException;
+import io.revtree.LimitExceededException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Reference;
 import io.revtree.internal.check.rules.RuledState;
@@ -121,6 +122,15 @@ public final class CommitState {
                 return otherwise;
             }
             throw e;
+        }
+    }
+
+    /** Does the same for the content of a target, which may also be too large. Its call reports either fault. */
+    public <T> T unlessUnreadable(Supplier<T> reading, T otherwise) {
+        try {
+            return unlessDamaged(reading, otherwise);
+        } catch (LimitExceededException e) {
+            return otherwise;
         }
     }
 

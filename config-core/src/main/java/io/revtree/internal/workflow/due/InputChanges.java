@@ -63,7 +63,9 @@ public final class InputChanges {
         if (!wanted.getDigest().isEmpty() && !wanted.getDigest().equals(earlier.getDigest())) {
             changes.addAll(fieldsByDigest.computeIfAbsent(
                     earlier.getDigest(),
-                    first -> head.unlessDamaged(() -> fields(existed ? content.get() : ByteString.EMPTY), List.of())));
+                    first -> head.unlessUnreadable(
+                            () -> fields(existed ? content.get() : ByteString.EMPTY),
+                            List.of(PlaceDiff.unknown(wanted.getDigest())))));
         }
         Map<String, ByteString> before = new HashMap<>();
         earlier.getReadsList().forEach(read -> before.put(read.getRead(), read.getDigest()));

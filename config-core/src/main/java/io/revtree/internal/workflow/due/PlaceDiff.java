@@ -44,6 +44,11 @@ public final class PlaceDiff {
         compareFields(type, "", "", from == null ? to.getDefaultInstanceForType() : from, to);
     }
 
+    /** Returns the one change of a node that cannot be compared. */
+    static Change unknown(ByteString digest) {
+        return Change.of(Change.Kind.FIELD, OTHER_PLACES, OTHER_PLACES, text(digest));
+    }
+
     public List<Change> changes() {
         List<Change> changes = new ArrayList<>();
         values.forEach((place, texts) -> {

@@ -54,13 +54,18 @@ public final class WaveField {
         }
     }
 
-    /** Returns whether the value 0 counts as unset, and so comes last. */
-    public boolean losesZero() {
-        return losesZero;
+    /** Returns whether some target has a 0 that counts as unset, and so comes last. */
+    public boolean losesZero(TargetPattern pattern) {
+        return losesZero
+                && state.unlessDamaged(
+                        () -> state.tree()
+                                .find(pattern.pattern(), null)
+                                .anyMatch(node -> of(node.path(), null).equals(Ring.UNSET)),
+                        false);
     }
 
     /** Returns the value of a target. A removed one has that of its applied state. */
-    public Ring of(String path, Records records) {
+    public Ring of(String path, @Nullable Records records) {
         try {
             Message node = field == null ? null : node(path, records);
             return field == null || node == null
@@ -83,12 +88,12 @@ public final class WaveField {
                 place.text());
     }
 
-    private @Nullable Message node(String path, Records records) {
+    private @Nullable Message node(String path, @Nullable Records records) {
         if (state.has(path)) {
             return state.unlessDamaged(() -> Optional.of(state.tree().readOwn(path)), Optional.<Message>empty())
                     .orElse(null);
         }
-        Result last = records.result(path);
+        Result last = records == null ? null : records.result(path);
         return last == null
                 ? null
                 : new DetachedNode(

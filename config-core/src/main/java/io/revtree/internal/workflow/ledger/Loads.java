@@ -214,7 +214,7 @@ final class Loads {
         }
         if (!digest.equals(passed.getDigest())
                 && !digest.equals(stored.getWanted().getDigest())) {
-            reads.addAll(head.unlessDamaged(
+            reads.addAll(head.unlessUnreadable(
                     () -> expected.of(path, last).map(Read::text).toList(), List.of()));
         }
         for (String read : reads) {

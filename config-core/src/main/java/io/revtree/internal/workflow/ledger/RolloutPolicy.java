@@ -92,7 +92,7 @@ public final class RolloutPolicy {
             throw new IllegalArgumentException(
                     "the options of a roll-out need waves; give their sizes too, such as 1,10%,100%, or 100% for a single wave");
         }
-        if (new WaveField(policy.getWaveBy(), pattern, head).losesZero()) {
+        if (new WaveField(policy.getWaveBy(), pattern, head).losesZero(pattern)) {
             LOG.warn(
                     "Targets whose {} is 0 go last, not first: protobuf cannot tell 0 from unset in that field. Count from 1, or make it optional",
                     policy.getWaveBy());

@@ -189,9 +189,12 @@ public final class StoredBoard {
                 row.getTurn());
     }
 
-    /** Returns the carrier that a row stands for while a wave is open. */
+    /** Returns the carrier that a row stands for while a wave is open. In a move, the permit may be that of a partner. */
     private static Carrier implied(Carrier stored, TargetTable permits, long wave) {
-        CallPermit permit = stored.isTouched() || stored.isFree() ? CallPermit.HELD : permits.permit(stored.path());
+        CallPermit permit =
+                stored.isTouched() || stored.isFree() || !stored.load().unit().isEmpty()
+                        ? CallPermit.HELD
+                        : permits.permit(stored.path());
         if (permit != null && !permit.isAwaited()) {
             return stored;
         }

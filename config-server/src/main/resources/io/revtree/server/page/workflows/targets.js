@@ -55,21 +55,19 @@ export function retryButton(page, name, {path, state, error, held}) {
  * @param {TargetStatus} target
  */
 const presence = ({absent, last_seen}) =>
-  html`${absent ? mark('PAUSED', 'absent') : nothing} ${last_seen ? html`last seen ${span(last_seen)} ago` : nothing}`;
+  html`${absent ? html` · ${mark('PAUSED', 'absent')}` : nothing}${last_seen ? html` · last seen ${span(last_seen)} ago` : nothing}`;
 
 /**
  * Tells what a target waits for.
  * @param {string} name
  * @param {TargetStatus} target
  */
-function outlook(name, target) {
-  const {state, next_try, held, not_fetched, absent} = target;
+function outlook(name, {state, next_try, held, not_fetched}) {
   const reconciler = status.reconcilers.find((one) => one.name === name);
   if (state === 'FAILED' || state === 'DRIFTED') return 'waits for a change or a retry';
   if (!reconciler?.instance) return 'waits for an instance';
   if (state === 'RUNNING') return 'a call is open';
   if (reconciler.paused) return 'waits for the end of the pause';
-  if (absent) return presence(target);
   if (held) return held;
   if (not_fetched) return 'not fetched by its agent';
   return next_try && secondsUntil(next_try) > 0 ? html`next try in ${span(next_try)}` : 'waits for its call';
@@ -85,7 +83,7 @@ export function facts(name, target) {
   return html`<span class="facts"
     >${removed ? 'removed from the tree · ' : nothing}${
       due_since ? html`${state === 'DRIFTED' ? 'drifted' : 'due'} for ${span(due_since)} · ` : nothing
-    }${attempts ? `${some(attempts, 'attempt')} · ` : nothing}${last_attempt ? html`last tried ${span(last_attempt)} ago · ` : nothing}${outlook(name, target)}</span
+    }${attempts ? `${some(attempts, 'attempt')} · ` : nothing}${last_attempt ? html`last tried ${span(last_attempt)} ago · ` : nothing}${outlook(name, target)}${presence(target)}</span
   >`;
 }
 
@@ -162,7 +160,7 @@ function panel(page, place) {
               >as a part of <a href=${places.href(details.path)}><bdi>${details.path}</bdi></a></span
             >`
       }
-      ${isApplied ? html`<span class="facts">${lastSuccess(details)}${details.absent || details.last_seen ? html` · ${presence(details)}` : nothing}</span>` : facts(reconciler, details)}
+      ${isApplied ? html`<span class="facts">${lastSuccess(details)}${presence(details)}</span>` : facts(reconciler, details)}
       ${place.mayRetry ? retryButton(page, reconciler, details) : nothing}
     </p>
     ${lastError(details)} ${isApplied ? nothing : unsent(details)}
