@@ -153,7 +153,9 @@ public final class LedgerScript implements LongFunction<List<String>> {
             int index = random.nextInt(calls.size());
             Assignment call = random.nextInt(6) == 0 ? calls.get(index) : calls.remove(index);
             if (hasAgents) {
-                CallEnding ending = kind < 19 ? CallEnding.APPLIED : CallEnding.values()[kind - 19];
+                CallEnding ending = kind < 19
+                        ? CallEnding.APPLIED
+                        : List.of(CallEnding.values()).get(kind - 19);
                 lines.add("counts: "
                         + edit.agents().end(call.path(), call.attempt().number(), call, ending, "failed", true));
                 return;

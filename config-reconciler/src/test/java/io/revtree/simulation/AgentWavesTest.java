@@ -230,4 +230,19 @@ class AgentWavesTest {
             assertThat(fleet.poll(0, "s1")).isNull();
         });
     }
+
+    @Test
+    void givingUpADeadCanaryFreesNoBadValue() throws InterruptedException {
+        fleet.run(3, push -> inWaves(push).soak(Duration.ofSeconds(5)), () -> {
+            tree.setMtu(1600);
+            fleet.apply(0, "s0");
+            fleet.rest(30);
+            tree.root().remove(path("s0"));
+            fleet.rest(1);
+            tree.reconcilers().giveUp(PUSH, path("s0"));
+
+            assertThat(fleet.poll(0, "s1")).isNull();
+            assertThat(tree.rollouts().halted()).isNotNull();
+        });
+    }
 }

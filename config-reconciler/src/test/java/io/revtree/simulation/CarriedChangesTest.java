@@ -8,17 +8,21 @@ import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigTransaction;
+import io.revtree.Keyring;
 import io.revtree.campus.Port;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.Rollout;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -264,6 +268,24 @@ class CarriedChangesTest {
             fleet.callsIn(10);
 
             assertThat(fleet.rollouts().open()).flatMap(Rollout::carries).containsExactly(OFFICE, "vlan");
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    void aRekeyingIsNoChangeOfAHeldTarget(@TempDir Path folder) throws InterruptedException {
+        Keyring keys = Keyring.generate(folder.resolve("key"));
+        fleet.run(2, push -> push.sealed(true), () -> {
+            fleet.root().setField(path("s1"), "password", "hunter2");
+            fleet.seal(keys);
+            fleet.callsIn(15);
+            fleet.setVlans(0, 2, REFUSED);
+            fleet.callsIn(2);
+            fleet.seal(keys.withNewKey());
+            fleet.setVlans(0, 2, 2);
+            fleet.callsIn(15);
+
+            assertThat(fleet.rollouts().open()).flatMap(Rollout::carries).containsExactly("vlan");
         });
     }
 }

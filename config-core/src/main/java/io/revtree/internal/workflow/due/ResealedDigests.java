@@ -55,7 +55,7 @@ public final class ResealedDigests {
     }
 
     /** Equal bytes in two eras may be different values, so a state of another era stays as it is. */
-    private boolean mayBeResealed(CommitState older) {
+    public boolean mayBeResealed(CommitState older) {
         BlobId schema = head.commit().schema();
         return !older.commit().schema().equals(schema)
                 && repository.secrets().of(schema) != null

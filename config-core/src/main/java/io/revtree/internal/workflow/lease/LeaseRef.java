@@ -75,6 +75,10 @@ public final class LeaseRef {
             return value;
         }
 
+        public long number() {
+            return value.getNumber();
+        }
+
         /** Returns whether the lease may be taken. No clocks are compared. */
         boolean isFree() {
             return value.getHolder().isEmpty() || readNanos - firstNanos >= EXPIRY_NANOS;

@@ -415,7 +415,7 @@ public final class LedgerEdit {
     void giveUp(TargetState row) {
         records.putResult(row.path(), null, 0);
         records.put(row.after(new TargetEvent.GivenUp()));
-        carriers().ifPresent(carriers -> carriers.planner().free(row.path()));
+        carriers().ifPresent(carriers -> carriers.planner().forget(row.path()));
     }
 
     /** Returns the steps for a reconciler that the servers run. */

@@ -291,7 +291,7 @@ public final class Ledgers implements Reconcilers, Workflow {
     private void follow(Predicate<String> isFollowed, String name) {
         try {
             Ledger ledger = reader(name).ledger();
-            if (isFollowed.test(ledger.branch()) && !hasEarlierWaves(name)) {
+            if (isFollowed.test(ledger.branch()) && earlierWaves(name) == null) {
                 Agenda unused = ledger.edit(true, edit -> {});
             }
         } catch (ConfigException e) {
@@ -587,8 +587,13 @@ public final class Ledgers implements Reconcilers, Workflow {
     /** Does the same for an edit with a comparison, which would take the waves away from a running instance of release 0.4. */
     private Ledger toCompare(String name) {
         LeaseRef lease = reader(name).lease();
-        LeaseRef.Sighting seen = hasEarlierWaves(name) ? lease.read() : null;
-        if (seen != null && lease.livingHolder(seen) != null) {
+        Records earlier = earlierWaves(name);
+        LeaseRef.Sighting seen = earlier == null ? null : lease.read();
+        // A holder of this release takes the waves over in the transaction that records its number.
+        if (earlier != null
+                && seen != null
+                && seen.number() == earlier.header().getLease()
+                && lease.livingHolder(seen) != null) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "release 0.4 still runs the waves of the reconciler " + name
@@ -597,8 +602,10 @@ public final class Ledgers implements Reconcilers, Workflow {
         return toEdit(name);
     }
 
-    private boolean hasEarlierWaves(String name) {
-        return reader(name).side().read(stored -> stored != null && stored.hasWaves() && !stored.hasPlan());
+    /** Returns the records if their waves are still those of release 0.4; otherwise null. */
+    private @Nullable Records earlierWaves(String name) {
+        Records stored = reader(name).side().read();
+        return stored != null && stored.hasWaves() && !stored.hasPlan() ? stored : null;
     }
 
     ReconcilerException unknown(String name) {

@@ -277,21 +277,27 @@ final class Loads {
                 .toList();
     }
 
-    /** The records have one copy of a target. If a call on trial has replaced the passed one, the history has to tell. */
+    /**
+     * Returns the node of a passed input; empty if it is unknown. The records have one copy of a target, so the history has to tell if a call on
+     * trial has replaced that. It is also asked after a change of the schema, since a rekeying gives the copy other texts than the tree.
+     */
     private ByteString passedContent(String path, Result passed, long since) {
         Result last = records.result(path);
-        if (last != null
-                && passed.hasApplied()
-                && mark(last).equals(passed.getApplied().getCommit())) {
-            return last.getApplied().getState();
-        }
+        ByteString copy = last != null
+                        && passed.hasApplied()
+                        && mark(last).equals(passed.getApplied().getCommit())
+                ? last.getApplied().getState()
+                : ByteString.EMPTY;
         try {
             CommitState state = since == 0 || passed.equals(UNKNOWN) ? null : timeline.at(since - 1);
-            return state == null || state.era() != head.era() || !state.has(path)
-                    ? ByteString.EMPTY
-                    : digests.at(state, path).content(path);
+            return state != null
+                            && (copy.isEmpty() || digests.mayBeResealed(state))
+                            && state.era() == head.era()
+                            && state.has(path)
+                    ? digests.at(state, path).content(path)
+                    : copy;
         } catch (CorruptObjectException | PrunedRevisionException e) {
-            return ByteString.EMPTY;
+            return copy;
         }
     }
 

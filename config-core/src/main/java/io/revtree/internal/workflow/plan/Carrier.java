@@ -32,7 +32,7 @@ public record Carrier(
      */
     public record Load(List<Change> changes, Ring ring, String unit, long since, ByteString inputs) {}
 
-    /** The part that a carrier has in the waves. The records store the ordinal. */
+    /** The part that a carrier has in the waves. */
     public enum Stage {
         WAITING,
         /** A member of the open wave before its call. */
@@ -51,7 +51,7 @@ public record Carrier(
         FREE_CALLED
     }
 
-    /** The chance that a call reaches the device. The records store the ordinal. */
+    /** The chance that a call reaches the device. */
     public enum Presence {
         PRESENT,
         /** Its agent has just returned, and may be one that asks only every few minutes. */
@@ -59,7 +59,7 @@ public record Carrier(
         ABSENT
     }
 
-    /** The permission to call a target for which no wave waits. The records store the ordinal. */
+    /** The permission to call a target for which no wave waits. */
     public enum Invitation {
         NONE,
         /** More targets are invited than its changes have room for, so it needs one of {@link Board#seats}. */

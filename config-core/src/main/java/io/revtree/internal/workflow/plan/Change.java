@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public record Change(long id, Kind kind, String place, String subject, long commit, long batch, boolean isRestored) {
 
-    /** The origin of a change. The records store the ordinal. */
+    /** The origin of a change. */
     public enum Kind {
         FIELD,
         /** All edits of one place within lists, maps or children, with their keys. The same value at another port is another change. */

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record Failure(Cause cause, Weight weight, List<Change> changes, long wave) {
 
-    /** The reason for a failure or a halt. The records store the ordinal. */
+    /** The reason for a failure or a halt. */
     public enum Cause {
         /** The trial has no verdict: the target changed meanwhile, or an admin stopped the roll-out. */
         INTERRUPTED,
@@ -20,7 +20,7 @@ public record Failure(Cause cause, Weight weight, List<Change> changes, long wav
         CHECK
     }
 
-    /** The consequence of a failure. The records store the ordinal. */
+    /** The consequence of a failure. */
     public enum Weight {
         /** No sound target gets the changes that this one has failed with and still carries. */
         SUSPECT,

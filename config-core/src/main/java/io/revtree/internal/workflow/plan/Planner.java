@@ -224,6 +224,11 @@ public final class Planner {
         edit(path, this::freed);
     }
 
+    /** Drops a target whose device is gone. Its halts stay. */
+    public void forget(String path) {
+        board.put(path, null);
+    }
+
     private void edit(String path, Function<Carrier, @Nullable Carrier> edit) {
         Carrier old = board.carriers.get(path);
         Carrier next = old == null ? null : edit.apply(old);

@@ -156,11 +156,12 @@ public final class RolloutReport {
         if (newest == null) {
             return null;
         }
+        String again = newest.causes().stream().map(records::state).allMatch(records::isAbsent)
+                ? "bring the device back"
+                : "try it again with revtree retry " + name + " --all";
         return "roll-out " + newest.number() + " (" + String.join(", ", newest.carries()) + ") is halted in wave "
                 + newest.wave() + ": " + newest.reason() + ";"
-                + (newest.causes().isEmpty()
-                        ? ""
-                        : " correct or revert the change, try it again with revtree retry " + name + " --all, or")
+                + (newest.causes().isEmpty() ? "" : " correct or revert the change, " + again + ", or")
                 + " go on with revtree rollout " + name + " next";
     }
 

@@ -175,17 +175,17 @@ public final class StoredBoard {
         return new Carrier(
                 path(row),
                 new Carrier.Load(changes(row.getChangesList()), ring, row.getUnit(), row.getSince(), row.getInputs()),
-                Carrier.Stage.values()[row.getStage()],
+                Carrier.Stage.valueOf(row.getStage().name()),
                 changes(row.getSentList()),
                 row.hasFailure()
                         ? new Failure(
-                                Failure.Cause.values()[failure.getCause()],
-                                Failure.Weight.values()[failure.getWeight()],
+                                Failure.Cause.valueOf(failure.getCause().name()),
+                                Failure.Weight.valueOf(failure.getWeight().name()),
                                 changes(failure.getChangesList()),
                                 failure.getWave())
                         : null,
-                Carrier.Presence.values()[row.getPresence()],
-                Carrier.Invitation.values()[row.getInvitation()],
+                Carrier.Presence.valueOf(row.getPresence().name()),
+                Carrier.Invitation.valueOf(row.getInvitation().name()),
                 row.getTurn());
     }
 
@@ -214,16 +214,17 @@ public final class StoredBoard {
                 .setUnit(carrier.load().unit())
                 .setSince(carrier.load().since())
                 .setInputs(carrier.load().inputs())
-                .setStage(carrier.stage().ordinal())
+                .setStage(CarrierRow.Stage.valueOf(carrier.stage().name()))
                 .addAllSent(rows(carrier.sent()))
-                .setPresence(carrier.presence().ordinal())
-                .setInvitation(carrier.invitation().ordinal())
+                .setPresence(CarrierRow.Presence.valueOf(carrier.presence().name()))
+                .setInvitation(
+                        CarrierRow.Invitation.valueOf(carrier.invitation().name()))
                 .setTurn(carrier.turn());
         Failure failure = carrier.failure();
         if (failure != null) {
             row.getFailureBuilder()
-                    .setCause(failure.cause().ordinal())
-                    .setWeight(failure.weight().ordinal())
+                    .setCause(FailureRow.Cause.valueOf(failure.cause().name()))
+                    .setWeight(FailureRow.Weight.valueOf(failure.weight().name()))
                     .addAllChanges(rows(failure.changes()))
                     .setWave(failure.wave());
         }
@@ -245,7 +246,7 @@ public final class StoredBoard {
     private static Change change(ChangeRow row) {
         return new Change(
                 row.getId(),
-                Change.Kind.values()[row.getKind()],
+                Change.Kind.valueOf(row.getKind().name()),
                 row.getPlace(),
                 row.getSubject().isEmpty() ? row.getPlace() : row.getSubject(),
                 row.getCommit(),
@@ -258,7 +259,7 @@ public final class StoredBoard {
         for (Change change : changes) {
             rows.add(ChangeRow.newBuilder()
                     .setId(change.id())
-                    .setKind(change.kind().ordinal())
+                    .setKind(ChangeRow.Kind.valueOf(change.kind().name()))
                     .setPlace(change.place())
                     .setSubject(change.subject().equals(change.place()) ? "" : change.subject())
                     .setCommit(change.commit())
@@ -275,7 +276,7 @@ public final class StoredBoard {
         return new Halt(
                 HexFormat.fromHexDigitsToLong(row.getKey()),
                 row.getWave(),
-                Failure.Cause.values()[row.getCause()],
+                Failure.Cause.valueOf(row.getCause().name()),
                 row.getReason(),
                 row.getError(),
                 changes,
@@ -287,7 +288,7 @@ public final class StoredBoard {
         return HaltRow.newBuilder()
                 .setKey(key)
                 .setWave(halt.wave())
-                .setCause(halt.cause().ordinal())
+                .setCause(FailureRow.Cause.valueOf(halt.cause().name()))
                 .setReason(halt.reason())
                 .setError(halt.error())
                 .addAllChanges(rows(halt.changes().values()))

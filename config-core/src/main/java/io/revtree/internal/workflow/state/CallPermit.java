@@ -1,6 +1,6 @@
 package io.revtree.internal.workflow.state;
 
-/** The answer of the waves to the question whether a target may be called, the weakest first. The records store the ordinal. */
+/** The answer of the waves to the question whether a target may be called, the weakest first. */
 public enum CallPermit {
     HELD,
     /** It may be called beside the wave, while there is a seat. */

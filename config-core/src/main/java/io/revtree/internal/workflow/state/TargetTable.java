@@ -8,7 +8,6 @@ import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.OpenCall;
 import io.revtree.ledger.LedgerProtos.Pending;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * are thread-safe.
  */
 public final class TargetTable {
-
-    private static final List<CallPermit> PERMITS = List.of(CallPermit.values());
 
     private final SideTable<Pending> rows;
     private final Header.Builder header;
@@ -35,7 +32,7 @@ public final class TargetTable {
 
     public @Nullable CallPermit permit(String path) {
         Pending row = rows.get(TargetKeys.key(path));
-        return row == null ? null : PERMITS.get(row.getPermit());
+        return row == null ? null : CallPermit.valueOf(row.getPermit().name());
     }
 
     /** Returns the targets by path. Later edits do not show in this lazy stream. */
@@ -127,7 +124,7 @@ public final class TargetTable {
                 TargetKeys.path(row.getKey(), row.getPath()),
                 call(row),
                 row.getVacates() ? move.leaving(row.getMovedTo()) : move,
-                PERMITS.get(row.getPermit()),
+                CallPermit.valueOf(row.getPermit().name()),
                 row.getSince(),
                 row.getSinceTime(),
                 row.getTakeBack(),
@@ -174,7 +171,7 @@ public final class TargetTable {
                 .setVacates(state.move().vacates())
                 .setMovedTo(state.move().to())
                 .setMovedFrom(state.move().from())
-                .setPermit(state.permit().ordinal())
+                .setPermit(Pending.Permit.valueOf(state.permit().name()))
                 .setSince(state.since())
                 .setSinceTime(state.sinceTime())
                 .setTakeBack(state.rollback())

@@ -166,7 +166,7 @@ final class ModelFleet {
         });
         Change repetition = Change.ofTarget(Change.Kind.REPETITION, host);
         if (changes.isEmpty()
-                && (old != null && old.isTouched()
+                && ((old != null && old.isTouched())
                         ? Change.ids(known).contains(repetition.id())
                         : repeated.contains(host))) {
             changes.add(repetition);
