@@ -128,6 +128,20 @@ class StatusTest extends Campuses {
     }
 
     @Test
+    void theHaltOfTheFirstCallsHoldsNoUnrelatedCommit() {
+        ConfigRoot root = create(2);
+        start(push(root).waves("1"), target -> {
+            throw new PermanentFailure("refused");
+        });
+        await(() -> !root.reconcilers().halted().isEmpty());
+        root.setField("/", "note", "unrelated");
+
+        assertThat(root.reconcilers().arrivals("push", List.of("main~1", "main")))
+                .extracting(Arrival::halted)
+                .containsExactly(2L, 0L);
+    }
+
+    @Test
     void aLaterCommitThatFailsDoesNotHoldUpAnEarlierOne() throws Exception {
         ConfigRoot root = create(2);
         start(push(root), target -> {

@@ -157,4 +157,19 @@ class AbsentDevicesTest {
             assertThat(fleet.reached(2000)).containsExactly("s9");
         });
     }
+
+    @Test
+    void theMoveOfAnAbsentDeviceIsNoOpenRollout() throws InterruptedException {
+        fleet.run(2, push -> push, () -> {
+            fleet.off.add("s0");
+            fleet.root().move(path("s0"), path("t"));
+
+            assertThat(fleet.callsIn(15)).isEmpty();
+            assertThat(fleet.status("t").isAbsent()).isTrue();
+            assertThat(fleet.rollouts().open()).isEmpty();
+            fleet.off.clear();
+            assertThat(fleet.callsIn(30)).isEqualTo("-s0 t");
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
+        });
+    }
 }

@@ -245,4 +245,17 @@ class AgentWavesTest {
             assertThat(tree.rollouts().halted()).isNotNull();
         });
     }
+
+    @Test
+    void aCommitArrivesWhenItsAgentHasAskedAfterTheSoak() throws InterruptedException {
+        fleet.run(1, push -> inWaves(push).soak(Duration.ofSeconds(5)), () -> {
+            String commit = tree.setMtu(1600);
+            fleet.apply(0, "s0");
+            fleet.rest(8);
+
+            assertThat(tree.arrival(commit).isComplete()).isFalse();
+            assertThat(fleet.poll(1, "s0")).isNull();
+            assertThat(tree.arrival(commit).isComplete()).isTrue();
+        });
+    }
 }

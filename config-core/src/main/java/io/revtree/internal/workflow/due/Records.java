@@ -423,7 +423,11 @@ public final class Records {
         if (hasAgents()) {
             return sightings.presence(state.path());
         }
-        return state.trouble().isAbsence() ? Carrier.Presence.ABSENT : Carrier.Presence.PRESENT;
+        // The device of a move is still at its old path.
+        TargetState giver = giver(state);
+        return state.trouble().isAbsence() || (giver != null && giver.trouble().isAbsence())
+                ? Carrier.Presence.ABSENT
+                : Carrier.Presence.PRESENT;
     }
 
     public boolean isAbsent(TargetState state) {

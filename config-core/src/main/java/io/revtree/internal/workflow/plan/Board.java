@@ -2,7 +2,6 @@ package io.revtree.internal.workflow.plan;
 
 import io.revtree.internal.workflow.plan.Carrier.Invitation;
 import io.revtree.internal.workflow.plan.Carrier.Stage;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -175,12 +174,12 @@ public final class Board {
 
     /** Deletes the batches that no carrier and no halt names. */
     void forgetBatches() {
-        List<Carrier> all = new ArrayList<>(carriers.values());
+
         Set<Long> unused = new HashSet<>(batches.keySet());
         for (var named :
                 List.<Function<Carrier, List<Change>>>of(Carrier::changes, Carrier::sent, Carrier::failedWith)) {
             LastResult.forEachRun(
-                    all, named, (changes, count) -> changes.forEach(change -> unused.remove(change.batch())));
+                    staged(), named, (changes, count) -> changes.forEach(change -> unused.remove(change.batch())));
         }
         halts.values().forEach(halt -> halt.batches().forEach(unused::remove));
         unused.forEach(batches::remove);

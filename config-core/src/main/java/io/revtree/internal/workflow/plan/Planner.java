@@ -85,8 +85,17 @@ public final class Planner {
                         : failure.weighing(Weight.CORRECTED));
     }
 
+    /** A free carrier keeps no batch alive, so it must name none. */
     private Carrier freed(Carrier carrier) {
-        return carrier.isFree() ? carrier : carrier.interrupted(board.lastWave).at(Stage.FREE, List.of());
+        return carrier.isFree()
+                ? carrier
+                : carrier.interrupted(board.lastWave)
+                        .at(Stage.FREE, List.of())
+                        .mapped(
+                                changes -> changes.stream()
+                                        .map(change -> change.inBatch(0))
+                                        .toList(),
+                                carrier.load().since());
     }
 
     /**

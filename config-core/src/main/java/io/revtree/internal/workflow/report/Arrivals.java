@@ -10,7 +10,10 @@ import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.status.Arrival;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,9 @@ final class Arrivals {
     private final List<TargetState> due;
     private final List<Carrier> unproved;
     private final List<Carrier> halted;
+
+    /** The targets of the commit in question, once they are needed. */
+    private final Map<Long, Set<String>> ownTargets = new HashMap<>();
 
     /** @param due the caller's due targets */
     Arrivals(
@@ -51,6 +57,7 @@ final class Arrivals {
      */
     Arrival of(
             CommitId commit, long at, long targets, long covered, @Nullable CommitId rollback, boolean namesTargets) {
+        ownTargets.clear();
         List<TargetState> hidden = hiddenTargets.waitingFor(at);
         List<TargetState> waiting = Stream.concat(due.stream().filter(row -> row.since() <= at), hidden.stream())
                 .toList();
@@ -69,7 +76,7 @@ final class Arrivals {
         Stream<TargetState> stragglers = waiting.stream()
                 .filter(row -> (row.hasError() || records.isAbsent(row))
                         && (isUntried || !CommitProgress.isExcused(records, row)))
-                .filter(row -> ask(at, step -> step.changes(row.path(), records.result(row.path())), true));
+                .filter(row -> changes(at, row.path()));
         return new Arrival(
                 commit,
                 at >= 0,
@@ -89,10 +96,21 @@ final class Arrivals {
                 namesTargets ? names(excused.stream()) : List.of());
     }
 
-    /** A later commit may have replaced the change of this one. */
-    private static boolean isOf(Carrier carrier, long at) {
+    /** A later commit may have replaced the change of this one. The changes of a new reconciler name no commit. */
+    private boolean isOf(Carrier carrier, long at) {
         return carrier.load().since() <= at
-                && carrier.changes().stream().anyMatch(change -> change.commit() >= at || change.commit() == 0);
+                && carrier.changes().stream()
+                        .anyMatch(change ->
+                                change.commit() >= at || (change.commit() == 0 && changes(at, carrier.path())));
+    }
+
+    private boolean changes(long at, String path) {
+        return ask(
+                at,
+                step -> ownTargets
+                        .computeIfAbsent(at, first -> step.madeDue(records, reader -> true))
+                        .contains(path),
+                true);
     }
 
     private boolean isDue(String path, long at) {

@@ -269,7 +269,7 @@ public final class LedgerReport {
                 own.stream().mapToLong(CommitObject::sequence).min().orElse(newest.sequence()));
         NavigableMap<Long, Long> undecided = rollbacks(deadlines);
         // Without a check, a halt or a failure, a wait for a large roll-out need not read its carriers.
-        boolean needsCarriers = records.policy().getHasCheck() || RolloutReport.mayBeHalted(records);
+        boolean needsCarriers = RolloutReport.hasCheck(records) || RolloutReport.mayBeHalted(records);
         Arrivals arrivals = new Arrivals(records, visible, timeline, sums.due, needsCarriers ? rollouts() : null);
         return commits.stream()
                 .map(commit -> {

@@ -62,6 +62,12 @@ public final class RolloutReport {
                 + (records.header().getExcusesAbsent() ? " --excuse-absent" : "");
     }
 
+    /** Returns whether waves have a check. For agents, the request after a soak is one. */
+    static boolean hasCheck(Records records) {
+        return records.policy().getHasCheck()
+                || (records.hasAgents() && records.policy().getSoak() > 0);
+    }
+
     /** Returns false if no roll-out is halted, without reading a carrier. */
     public static boolean mayBeHalted(Records records) {
         return !records.board().halts.isEmpty()
@@ -106,7 +112,7 @@ public final class RolloutReport {
     /** Returns the called carriers at which a commit has not arrived even if they are applied: they wait for the check, or have failed. */
     Stream<Carrier> unproved() {
         return staged.stream()
-                .filter(carrier -> records.policy().getHasCheck()
+                .filter(carrier -> hasCheck(records)
                         ? carrier.isTouched()
                         : carrier.isSuspect() && !carrier.hasFailed(Failure.Cause.INTERRUPTED));
     }

@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.plan;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,14 +32,20 @@ final class DeviceOracle {
         this.tolerance = tolerance;
     }
 
-    /** Notes a commit, which groups the values that it has given to single hosts. */
+    /** Notes a commit. Its values for single hosts are one bad change, unless a good one in the same field can be their canary. */
     void committed(long commit, Map<String, Map<String, String>> previous) {
+        Map<String, List<String>> changed = new HashMap<>();
         tree.forEach((host, node) -> node.forEach((field, value) -> {
-            if (value.endsWith(host)
-                    && !value.equals(previous.getOrDefault(host, Map.of()).get(field))) {
-                groups.put(field + value, "the values of commit " + commit);
+            if (!value.equals(previous.getOrDefault(host, Map.of()).get(field))) {
+                changed.computeIfAbsent(field, first -> new ArrayList<>()).add(value);
             }
         }));
+        changed.forEach((field, values) -> {
+            boolean areAllBad = values.stream().allMatch(value -> value.startsWith("!"));
+            values.stream()
+                    .filter(value -> value.contains("/"))
+                    .forEach(value -> groups.put(field + value, areAllBad ? "the values of commit " + commit : value));
+        });
     }
 
     void waveEnded() {
