@@ -207,4 +207,25 @@ class HaltsTest {
             assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
         });
     }
+
+    @Test
+    void aDeviceThatRefusesEverythingIsNotTheCanaryAgainAfterNext() throws InterruptedException {
+        fleet.run(3, push -> push, () -> {
+            fleet.duringCall = target -> {
+                if (target.path().equals(path("s0"))) {
+                    throw new PermanentFailure("refused");
+                }
+            };
+            fleet.setMtu(2000);
+            fleet.callsIn(2);
+            fleet.reconcilers().stopRollouts(PUSH, "anna");
+            assertThat(fleet.rollouts().halted()).contains("1 target failed");
+            fleet.next();
+            fleet.callsIn(12);
+            fleet.setMtu(3000);
+            fleet.callsIn(25);
+
+            assertThat(fleet.reached(3000)).containsExactly("s1", "s2");
+        });
+    }
 }

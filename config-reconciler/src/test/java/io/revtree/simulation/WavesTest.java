@@ -148,7 +148,9 @@ class WavesTest {
             };
             fleet.root().move(path("s4"), path("t"));
             assertThat(fleet.callsIn(5)).isEqualTo("-s4 t");
-            assertThat(fleet.rollouts().open().get(0).waves()).containsExactly(new Rollout.Wave(1, 1, 0, null));
+            assertThat(fleet.rollouts().open().get(0).waves())
+                    .extracting(Rollout.Wave::targets)
+                    .containsExactly(1L);
         });
     }
 

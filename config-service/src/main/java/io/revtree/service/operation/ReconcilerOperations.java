@@ -206,7 +206,8 @@ public interface ReconcilerOperations {
      *
      * @param path a target or a node above targets, such as {@code /devices/olt-01}; applied ones are called again too
      * @param all instead of a path: all targets that have failed or drifted
-     * @param giveUp whether to drop the pending removals at the path instead, for devices that are gone. This needs the role admin, and is audited
+     * @param giveUp whether to drop the pending removals at the path instead, for devices that are gone. This needs the role
+     *     admin, and is audited
      */
     @Served(rpc = "RetryTargets", method = "POST", path = "/v1/reconcilers/{name}/retry", role = WRITE)
     record RetryTargets(

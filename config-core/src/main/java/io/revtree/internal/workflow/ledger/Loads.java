@@ -328,8 +328,7 @@ final class Loads {
         if (!inputs.getPassed().equals(UNKNOWN)) {
             resealer.translateDigests(carrier.path(), inputs.getPassedBuilder(), firstUnseen - 1, earlier.getEra());
         }
-        // The tree has left the passed input, so the rekeying has not met it. A revert would restore it with the new
-        // sealing.
+        // The tree has left the passed input, so the rekeying has not met it. A revert would reseal it.
         Result passed = inputs(carrier).getPassed();
         CommitState state = carrier.isTouched() && old.since() > 0 ? timeline.at(old.since() - 1) : null;
         if (state != null && state.era() == head.era() && state.isSameFor(carrier.path(), passed)) {

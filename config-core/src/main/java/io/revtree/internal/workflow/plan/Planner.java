@@ -73,16 +73,10 @@ public final class Planner {
         }
     }
 
-    /** A tolerated device that has refused a value is sound without it. A tolerated one that never answered stays out of the waves. */
+    /** A tolerated device may fail with any value, so it stays out of the waves until a call succeeds. */
     private static Carrier corrected(Carrier carrier) {
         Failure failure = carrier.failure();
-        if (failure == null || (failure.holdsNothing() && failure.cause() != Cause.REFUSED)) {
-            return carrier;
-        }
-        return carrier.failed(
-                failure.holdsNothing()
-                        ? new Failure(Cause.INTERRUPTED, Weight.CORRECTED, List.of(), failure.wave())
-                        : failure.weighing(Weight.CORRECTED));
+        return failure == null || failure.holdsNothing() ? carrier : carrier.failed(failure.weighing(Weight.CORRECTED));
     }
 
     /** A free carrier keeps no batch alive, so it must name none. */

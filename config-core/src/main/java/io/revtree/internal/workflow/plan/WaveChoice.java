@@ -206,8 +206,7 @@ final class WaveChoice {
             List<Long> keys = limitedKeys(unit, WaveChoice::untried);
             keys.forEach(key -> seats = Math.min(seats, room.getOrDefault(key, seats)));
             Invitation invitation = keys.isEmpty() && !mixesRings ? Invitation.OPEN : Invitation.SCARCE;
-            // Without an invitation, the end of a running call leads to a new choice, which can use its room and its
-            // ring.
+            // Without an invitation, the end of a running call leads to a new choice, which can use its place.
             unit.carriers.stream()
                     .filter(carrier -> carrier.stage() == Stage.WAITING
                             || (invitation == Invitation.OPEN && carrier.ring().equals(Ring.UNSET)))

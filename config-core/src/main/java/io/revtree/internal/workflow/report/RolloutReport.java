@@ -198,7 +198,11 @@ public final class RolloutReport {
                             .add(carrier));
         }
         Map<Long, Halt> halts = new HashMap<>();
-        board.halts.values().forEach(halt -> halt.batches().forEach(number -> halts.put(number, halt)));
+        board.halts
+                .values()
+                .forEach(halt -> halt.batches()
+                        .forEach(
+                                number -> halts.merge(number, halt, (older, newer) -> newer.isStop() ? older : newer)));
         return board.batches.values().stream()
                 .filter(batch -> halts.containsKey(batch.number())
                         || byBatch.getOrDefault(batch.number(), List.of()).stream()

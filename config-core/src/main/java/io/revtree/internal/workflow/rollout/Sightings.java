@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The last signs of life of the agents, by target. A target without a row is one of release 0.4, and counts as present. Only reads are thread-safe. */
+/** The last signs of life of the agents, by target. A target without a row counts as present. Only reads are thread-safe. */
 public final class Sightings {
 
     private static final long ABSENCE_MICROS = TimeUnit.MICROSECONDS.convert(AgentSettings.ABSENCE);
