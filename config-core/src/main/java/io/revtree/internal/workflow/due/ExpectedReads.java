@@ -73,7 +73,7 @@ public final class ExpectedReads {
                         : translated(read.path(), theirs, ours).stream().map(read::at))
                 .filter(read -> read.text().length() <= TargetKeys.CHARS_MAX)
                 .distinct()
-                .limit(Records.READS_MAX);
+                .limit(ReaderIndex.READS_MAX);
     }
 
     private Stream<Read> references(String path) {
@@ -110,7 +110,7 @@ public final class ExpectedReads {
                 .forEach(keys::add));
         return translated(read.above(), theirs, ours).stream()
                 .flatMap(above -> keys.stream().map(above::with))
-                .limit(Records.READS_MAX)
+                .limit(ReaderIndex.READS_MAX)
                 .toList();
     }
 }

@@ -26,22 +26,24 @@ final class ReadScope implements DiffScope {
 
     /** Returns the scope of the root, after passing on the reads of the root. */
     static DiffScope ofRoot(Records records, Consumer<Read> reads) {
-        records.reads("/" + Read.AFTER_PATH).forEach(reads);
+        records.readers().reads("/" + Read.AFTER_PATH).forEach(reads);
         return new ReadScope(records, reads, "/");
     }
 
     @Override
     public @Nullable DiffScope below(String segment) {
         String path = prefix + segment;
-        records.reads(path + Read.AFTER_PATH).forEach(reads);
-        return records.reads(path + "/").findAny().isPresent() ? new ReadScope(records, reads, path + "/") : null;
+        records.readers().reads(path + Read.AFTER_PATH).forEach(reads);
+        return records.readers().reads(path + "/").findAny().isPresent()
+                ? new ReadScope(records, reads, path + "/")
+                : null;
     }
 
     /** An empty container or an unset child comes and goes with its node, and a list without keys is compared as a whole. */
     @Override
     public void accept(NodeChange change) {
         if (change.kind() != ChangeKind.UPDATE) {
-            records.reads(prefix).forEach(reads);
+            records.readers().reads(prefix).forEach(reads);
         }
     }
 }

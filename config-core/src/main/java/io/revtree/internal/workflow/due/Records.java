@@ -27,21 +27,15 @@ import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Member;
 import io.revtree.ledger.LedgerProtos.Policy;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
-import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.ledger.LedgerProtos.Receipt;
 import io.revtree.ledger.LedgerProtos.Result;
-import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import io.revtree.store.BlobId;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,23 +45,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Records {
 
-    /** Most different reads of one call. */
-    public static final int READS_MAX = 10_000;
-
-    /** The {@code from} of a read that no call has made yet. */
-    private static final long EXPECTED = Long.MAX_VALUE;
-
-    // No path has a control character.
-
-    private static final String BEFORE_TARGET = "\n";
-    private static final String AFTER_TARGETS = "\u000b";
-
     private final Tree tree;
     private final Header stored;
     private final Header.Builder header;
     private final SideTable<Result> results;
     private final TargetTable pending;
-    private final SideTable<Reader> readers;
+    private final ReaderIndex readers;
 
     private final SideTable<Member> members;
     private final SideTable<Alarm> alarms;
@@ -86,7 +69,7 @@ public final class Records {
         this.header = stored.toBuilder();
         this.results = new SideTable<>(tree, Header.RESULTS_FIELD_NUMBER, Result.class);
         this.pending = new TargetTable(tree, header);
-        this.readers = new SideTable<>(tree, Header.READERS_FIELD_NUMBER, Reader.class);
+        this.readers = new ReaderIndex(tree, this::longPath);
         this.members = new SideTable<>(tree, Header.MEMBERS_FIELD_NUMBER, Member.class);
         this.alarms = new SideTable<>(tree, Header.ALARMS_FIELD_NUMBER, Alarm.class);
         this.receipts = new SideTable<>(tree, Header.RECEIPTS_FIELD_NUMBER, Receipt.class);
@@ -174,13 +157,18 @@ public final class Records {
     }
 
     private List<SideTable<?>> tables() {
-        return List.of(results, readers, members, alarms, receipts, sightings.table());
+        return List.of(results, readers.table(), members, alarms, receipts, sightings.table());
     }
 
     // Keys
 
     public static String path(Result row) {
         return TargetKeys.path(row.getKey(), row.getPath());
+    }
+
+    private String longPath(String key) {
+        Result result = results.get(key);
+        return result != null ? path(result) : state(key).path();
     }
 
     /** Compares paths in the order of their records. */
@@ -209,8 +197,7 @@ public final class Records {
     }
 
     /**
-     * Sets the result of a target; null removes it. A call may fail before it comes to the read that made it due, so the index keeps
-     * the earlier reads until a call succeeds.
+     * Sets the result of a target; null removes it.
      *
      * @param firstAfter the sequence after that of the call's commit; 0 if it is unknown
      */
@@ -223,26 +210,7 @@ public final class Records {
                     .setSince(row.since())
                     .setGiven(Math.max(0, firstAfter - 1));
         }
-        Set<String> unused = readsOf(old);
-        Set<String> dropped = new TreeSet<>(old.getDroppedList());
-        for (String read : readsOf(result)) {
-            if (dropped.remove(read)) {
-                editReader(read, key, Reader.Builder::clearUntil);
-            } else if (!unused.remove(read)) {
-                editReader(read, key, entry -> entry.setFrom(firstAfter));
-            }
-        }
-        dropped.addAll(unused);
-        if (result != null && result.getFailed() && dropped.size() <= READS_MAX) {
-            // The device of a removed target will get no later value, so later commits must not wait for it.
-            UnaryOperator<Reader.Builder> edit = result.getDigest().isEmpty()
-                    ? entry -> entry.getUntil() > 0 ? entry : entry.setUntil(Math.max(1, firstAfter))
-                    : Reader.Builder::clearUntil;
-            dropped.forEach(read -> editReader(read, key, edit));
-            result.clearDropped().addAllDropped(dropped);
-        } else {
-            dropped.forEach(read -> readers.putUnchecked(read + BEFORE_TARGET + key, null));
-        }
+        readers.update(path, old, result, firstAfter);
         results.putUnchecked(
                 key,
                 result == null
@@ -257,30 +225,13 @@ public final class Records {
         results.putUnchecked(result.getKey(), result.build());
     }
 
-    private void editReader(String read, String target, UnaryOperator<Reader.Builder> edit) {
-        String key = read + BEFORE_TARGET + target;
-        Reader old = readers.get(key);
-        readers.putUnchecked(
-                key,
-                edit.apply(old == null ? Reader.newBuilder().setKey(key) : old.toBuilder())
-                        .build());
+    public ReaderIndex readers() {
+        return readers;
     }
 
     /** Returns the reads of the last successful call. */
     public static List<ReadDigest> appliedReads(Result row) {
         return row.getFailed() ? row.getApplied().getReadsList() : row.getReadsList();
-    }
-
-    /** Returns the reads for the index. */
-    private static Set<String> readsOf(@Nullable ResultOrBuilder row) {
-        Set<String> reads = new HashSet<>();
-        if (row != null) {
-            row.getReadsList().stream()
-                    .map(ReadDigest::getRead)
-                    .filter(read -> !new Read(read).isOfReferences())
-                    .forEach(reads::add);
-        }
-        return reads;
     }
 
     // Additions. One that overtakes a failing or braked removal may be of the same device.
@@ -341,14 +292,7 @@ public final class Records {
         if (receipts.size() > 0) {
             receipts.clear();
         }
-        readers.all()
-                .filter(row -> row.getFrom() != EXPECTED)
-                .forEach(row -> readers.putUnchecked(
-                        row.getKey(),
-                        row.toBuilder()
-                                .clearFrom()
-                                .setUntil(Math.min(1, row.getUntil()))
-                                .build()));
+        readers.forgetSequences();
     }
 
     /** Pauses the reconciler and makes all targets due, since these records do not tell what the devices have. */
@@ -540,9 +484,7 @@ public final class Records {
             board.clear();
             members.clear();
             receipts.clear();
-            readers.all()
-                    .filter(row -> row.getFrom() == EXPECTED)
-                    .forEach(row -> readers.putUnchecked(row.getKey(), null));
+            readers.forgetExpected();
             pending().forEach(row -> put(row.after(new TargetEvent.Permitted(CallPermit.HELD))));
         }
     }
@@ -575,49 +517,5 @@ public final class Records {
     /** Takes one target out of these. */
     public void noteFollowed(String path) {
         edited.remove(path);
-    }
-
-    // The index of readers
-
-    /** Sets whether the next call of a target is expected to make a read, so that a change of that node concerns the target too. */
-    public void expect(String read, String path, boolean isExpected) {
-        String key = read + BEFORE_TARGET + key(path);
-        Reader old = readers.get(key);
-        if (old == null ? isExpected : old.getFrom() == EXPECTED) {
-            readers.putUnchecked(
-                    key,
-                    isExpected
-                            ? Reader.newBuilder().setKey(key).setFrom(EXPECTED).build()
-                            : null);
-        }
-    }
-
-    /** Returns the different recorded reads whose texts begin with a prefix. Their readers are not visited. */
-    public Stream<Read> reads(String prefix) {
-        if (prefix.length() > TargetKeys.CHARS_MAX) {
-            return Stream.empty();
-        }
-        return Stream.iterate(
-                        readAfter(prefix, prefix), Objects::nonNull, last -> readAfter(prefix, last + AFTER_TARGETS))
-                .map(Read::new);
-    }
-
-    private @Nullable String readAfter(String prefix, String after) {
-        Reader first = readers.first(prefix, after);
-        return first == null ? null : first.getKey().substring(0, first.getKey().indexOf(BEFORE_TARGET));
-    }
-
-    /** Returns the paths of the targets that have made a read, for some entries of the index. */
-    public Stream<String> readersOf(Read read, Predicate<Reader> counts) {
-        String prefix = read.text() + BEFORE_TARGET;
-        return readers.range(prefix, prefix)
-                .filter(counts)
-                .map(row -> row.getKey().substring(prefix.length()))
-                .map(key -> TargetKeys.isShortened(key) ? longPath(key) : key);
-    }
-
-    private String longPath(String key) {
-        Result result = results.get(key);
-        return result != null ? path(result) : state(key).path();
     }
 }

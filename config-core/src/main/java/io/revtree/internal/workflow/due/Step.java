@@ -39,7 +39,7 @@ public record Step(CommitState before, CommitState after) {
         TreeDiff.between(before.tree(), after.tree(), ReadScope.ofRoot(records, reads::add));
         for (Read read : reads) {
             if (changes(read)) {
-                records.readersOf(read, counts).forEach(targets::add);
+                records.readers().of(read, counts).forEach(targets::add);
             }
         }
         return targets;

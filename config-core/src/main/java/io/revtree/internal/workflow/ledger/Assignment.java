@@ -18,7 +18,7 @@ import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Read;
-import io.revtree.internal.workflow.due.Records;
+import io.revtree.internal.workflow.due.ReaderIndex;
 import io.revtree.internal.workflow.due.Spelling;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
@@ -233,10 +233,10 @@ public final class Assignment {
     public void record(Read given) {
         Read read = given.canonical(
                 programTree().context().rootType(), state.tree().context().rootType());
-        if (reads.size() >= Records.READS_MAX && !reads.containsKey(read.text())) {
+        if (reads.size() >= ReaderIndex.READS_MAX && !reads.containsKey(read.text())) {
             throw new LimitExceededException(
                     path,
-                    "a call makes at most " + Records.READS_MAX + " different reads; list their container instead");
+                    "a call makes at most " + ReaderIndex.READS_MAX + " different reads; list their container instead");
         }
         reads.put(read.text(), state.intactDigest(read));
         refuseMisread(() -> given);

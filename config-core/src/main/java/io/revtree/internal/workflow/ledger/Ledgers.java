@@ -34,9 +34,7 @@ import io.revtree.internal.workflow.due.Lineage;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.TargetPattern;
-import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.lease.LeaseRef;
-import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.internal.workflow.report.LedgerReport;
 import io.revtree.internal.workflow.report.MigrationCheck;
@@ -45,7 +43,6 @@ import io.revtree.internal.workflow.report.ReachedTargets;
 import io.revtree.internal.workflow.report.RolloutConditions;
 import io.revtree.internal.workflow.report.RolloutReport;
 import io.revtree.internal.workflow.state.TargetEvent;
-import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.status.Arrival;
@@ -61,12 +58,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,12 +116,6 @@ public final class Ledgers implements Reconcilers, Workflow {
         return report.within(
                 visible,
                 () -> branches.open(repository.settings().branch()).head().tree());
-    }
-
-    private VisibleTargets targets(LedgerEdit edit) {
-        return visible == NodeSet.ALL
-                ? VisibleTargets.ALL
-                : new VisibleTargets(edit.head().tree().rootIn(visible));
     }
 
     /** Checks the description of a reconciler, and creates its records unless they exist. */
@@ -412,74 +400,17 @@ public final class Ledgers implements Reconcilers, Workflow {
 
     @Override
     public long retry(String name, String path) {
-        AtomicLong count = new AtomicLong();
-        Agenda unused = toCompare(name).edit(false, edit -> {
-            String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
-            List<String> targets = targets(edit).targetsAt(edit.records(), place, "", false, Long.MAX_VALUE);
-            if (targets.isEmpty()) {
-                throw LedgerReport.notATarget(name, edit.records(), place);
-            }
-            retry(edit, targets);
-            count.set(targets.size());
-        });
-        return count.get();
+        return new RetryRequests(toCompare(name), visible).retry(path);
     }
 
     @Override
     public long retryAll(String name) {
-        AtomicLong count = new AtomicLong();
-        Agenda unused = toCompare(name).edit(false, edit -> {
-            VisibleTargets own = targets(edit);
-            Records records = edit.records();
-            Stream<String> halted = Stream.concat(
-                    records.board().staged().stream()
-                            .filter(carrier -> carrier.isSuspect() && !carrier.isMember())
-                            .map(Carrier::path),
-                    records.board().halts.values().stream()
-                            .filter(halt -> !halt.isStop())
-                            .flatMap(halt -> halt.targets().stream()));
-            List<String> failed = Stream.concat(
-                            records.pending()
-                                    .filter(row -> !row.trouble().error().isEmpty())
-                                    .map(TargetState::path),
-                            halted)
-                    .distinct()
-                    .filter(own::has)
-                    .toList();
-            retry(edit, failed);
-            count.set(failed.size());
-        });
-        return count.get();
-    }
-
-    private static void retry(LedgerEdit edit, List<String> targets) {
-        edit.carriers().ifPresent(carriers -> carriers.planner().retry(Set.copyOf(targets)::contains));
-        // A halt may name a target that is gone, and a further removal could wipe a device that has moved.
-        targets.stream()
-                .filter(path ->
-                        edit.records().pending(path) != null || edit.records().result(path) != null)
-                .forEach(edit::makeDue);
+        return new RetryRequests(toCompare(name), visible).retryAll();
     }
 
     @Override
     public long giveUp(String name, String path) {
-        AtomicLong count = new AtomicLong();
-        Agenda unused = toCompare(name).edit(false, edit -> {
-            String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
-            List<TargetState> removed =
-                    targets(edit).targetsAt(edit.records(), place, "", true, Long.MAX_VALUE).stream()
-                            .map(edit.records()::state)
-                            .filter(TargetState::isRemoved)
-                            .toList();
-            if (count.accumulateAndGet(removed.size(), Math::max) == 0) {
-                throw new ReconcilerException(
-                        FaultKind.CONFLICT,
-                        "the reconciler " + name + " has no pending removal at " + place
-                                + "; remove the node first, with revtree rm");
-            }
-            removed.forEach(edit::giveUp);
-        });
-        return count.get();
+        return new RetryRequests(toCompare(name), visible).giveUp(path);
     }
 
     @Override

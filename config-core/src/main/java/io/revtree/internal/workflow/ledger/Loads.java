@@ -231,7 +231,7 @@ final class Loads {
         unexpect(path, inputs(old));
         if (isTouched
                 || !inputs.getWanted().getDigest().equals(inputs.getPassed().getDigest())) {
-            inputs.getWanted().getReadsList().forEach(read -> records.expect(read.getRead(), path, true));
+            inputs.getWanted().getReadsList().forEach(read -> records.readers().expect(read.getRead(), path, true));
         }
         InputChanges found = new InputChanges(path, inputs.getWanted(), timeline, digests, readChanges);
         List<Change> changes =
@@ -317,7 +317,7 @@ final class Loads {
     }
 
     private void unexpect(String path, Inputs inputs) {
-        inputs.getWanted().getReadsList().forEach(read -> records.expect(read.getRead(), path, false));
+        inputs.getWanted().getReadsList().forEach(read -> records.readers().expect(read.getRead(), path, false));
     }
 
     /** Returns a load across a change of the schema. A rekeying gives other digests to the same inputs, and must end no halt. */

@@ -98,9 +98,10 @@ public final class ReachedTargets {
         Set<String> targets = step.madeDue(records, announced);
         NodeType types = step.after().tree().context().rootType();
         if (types != typesBefore) { // a renamed or removed field changes a read without any difference of nodes
-            records.reads("/")
+            records.readers()
+                    .reads("/")
                     .filter(read -> spells(typesBefore, read.path()) != spells(types, read.path()))
-                    .forEach(read -> records.readersOf(read, announced).forEach(targets::add));
+                    .forEach(read -> records.readers().of(read, announced).forEach(targets::add));
         }
         return targets;
     }
