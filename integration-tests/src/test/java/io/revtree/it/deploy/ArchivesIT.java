@@ -130,7 +130,7 @@ class ArchivesIT {
         try (Terminal terminal =
                 new Terminal(folder, Installation.unpack(folder).environment())) {
             succeed(terminal, """
-                    mkdir bin && ln -s "$REVTREE_HOME/bin/revtree" bin/rt && JAVA="$(command -v java)" &&
+                    mkdir bin && ln -s "$REVTREE_HOME/bin" linked && ln -s ../linked/revtree bin/rt && JAVA="$(command -v java)" &&
                     ln -s "$(command -v dirname)" "$(command -v readlink)" "$(command -v ln)" "$(command -v rm)" bin && PATH="$PWD/bin"\
                     """);
             assertThat(terminal.run("rt --version"))
