@@ -227,6 +227,19 @@ class WavesTest {
     }
 
     @Test
+    void anAdminFreesTheFirstRolloutOfANewReconciler() throws InterruptedException {
+        fleet.scheduler.run(() -> {
+            fleet.create(5);
+            fleet.restart(push -> push.waves("1,30%").soak(Duration.ofMinutes(10)));
+            assertThat(fleet.callsIn(2)).isEqualTo("s0");
+            fleet.reconcilers().free(PUSH, "/");
+            assertThat(fleet.callsIn(2)).isEqualTo("s1 s2 s3 s4");
+            fleet.kill();
+            fleet.root().close();
+        });
+    }
+
+    @Test
     void freeingATargetDoesNotFreeItsNextChange() throws InterruptedException {
         fleet.run(10, push -> push, () -> {
             fleet.setMtu(2000);

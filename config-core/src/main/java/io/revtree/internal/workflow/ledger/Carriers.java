@@ -125,13 +125,17 @@ final class Carriers {
         });
     }
 
-    /** Lets the additions that came before any success carry the reads that the first one has shown. */
+    /** Lets the additions that came before any success carry the reads that the first one has shown. Freed ones stay free. */
     void learnReads() {
         Result example = plan().getLacksExample() ? loads.expected().example() : null;
         if (example != null) {
             plan().clearLacksExample();
             if (!Records.appliedReads(example).isEmpty()) {
+                List<Carrier> freed = records.board().carriers.values().stream()
+                        .filter(Carrier::isFree)
+                        .toList();
                 describeAll(true);
+                freed.forEach(carrier -> planner.free(carrier.path()));
                 follow();
             }
         }
