@@ -7,6 +7,7 @@ import static io.revtree.simulation.StagedFleet.REFUSED;
 import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.CommitOptions;
 import io.revtree.ConfigTransaction;
 import io.revtree.Keyring;
 import io.revtree.campus.Port;
@@ -79,6 +80,22 @@ class CarriedChangesTest {
                                     .count())
                             .filter(count -> count > 0))
                     .startsWith(1L, 2L);
+        });
+    }
+
+    @Test
+    void aScriptDoesNotRideOnTheEditOfAnotherAuthor() throws InterruptedException {
+        fleet.run(10, push -> push, () -> {
+            fleet.setVlan("s0", 2);
+            fleet.callsIn(2);
+            for (int i = 0; i < 10; i++) {
+                fleet.root()
+                        .with(CommitOptions.standard().author(i < 3 ? "anna" : "ben"))
+                        .setField(path("s" + i), "password", "for s" + i);
+            }
+
+            assertThat(fleet.callsIn(20)).isEqualTo("s0 s1 s2");
+            assertThat(fleet.callsIn(10)).isEqualTo("s3");
         });
     }
 

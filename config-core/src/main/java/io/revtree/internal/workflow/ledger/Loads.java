@@ -252,12 +252,17 @@ final class Loads {
                     }
                     long commit = found.commitOf(change, since, firstUnseen);
                     // A read that becomes known late has been a part of its commit's roll-out all along.
-                    return change.madeBy(commit, rollbacks.restores(commit, path, change, found))
+                    return change.madeBy(commit, author(commit), rollbacks.restores(commit, path, change, found))
                             .inBatch(change.kind() == Change.Kind.READ ? batches.getOrDefault(commit, 0L) : 0);
                 }))
                 .toList();
         recent = carried.equals(recent) ? recent : carried; // a fleet shares one list
         return new Load(recent, row.isApplied() && old != null ? old.ring() : ring(path), unit, since, encode(inputs));
+    }
+
+    private int author(long commit) {
+        CommitState state = commit == 0 ? null : timeline.at(commit);
+        return state == null ? 0 : state.commit().author().hashCode();
     }
 
     /** A device that comes to a path gets all fields, whatever the device before it had. */

@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.plan;
 
 import io.revtree.internal.workflow.plan.Carrier.Invitation;
 import io.revtree.internal.workflow.plan.Carrier.Stage;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -139,8 +142,36 @@ public final class Board {
                 : carrier;
     }
 
+    /**
+     * Begins the batches for the members of a new wave. The commits that correct failed targets get one of their own: the rescue of a canary
+     * must not be the proof for the rest of the script that has harmed it.
+     */
+    void beginBatchesOfWave(Batch.Start start) {
+        List<Carrier> failed =
+                wave().stream().filter(member -> member.failure() != null).toList();
+        if (!failed.isEmpty()) {
+            Set<Long> corrections = staged().stream()
+                    .filter(carrier -> carrier.failure() != null)
+                    .flatMap(carrier -> carrier.changes().stream())
+                    .map(Change::commit)
+                    .collect(Collectors.toSet());
+            beginBatches(triedBy(failed), corrections::contains, start);
+        }
+        beginBatches(triedBy(wave()), start);
+    }
+
+    private static Stream<Change> triedBy(List<Carrier> members) {
+        List<Change> all = new ArrayList<>();
+        LastResult.forEachRun(members, Carrier::tried, (changes, count) -> all.addAll(changes));
+        return all.stream();
+    }
+
     /** Gives a batch to all changes without one in the places of some changes, and in the other places that their commits have changed. */
     void beginBatches(Stream<Change> entering, Batch.Start start) {
+        beginBatches(entering, commit -> true, start);
+    }
+
+    private void beginBatches(Stream<Change> entering, LongPredicate commits, Batch.Start start) {
         Map<Long, Long> byCommit = new HashMap<>();
         Map<String, Long> byPlace = new HashMap<>();
         entering.filter(change -> change.batch() == 0)
@@ -160,7 +191,8 @@ public final class Board {
                     }
                 }));
         byCommit.values().forEach(number -> batches.put(number, new Batch(number, start, List.of())));
-        Predicate<Change> joins = change -> change.batch() == 0 && byPlace.containsKey(change.place());
+        Predicate<Change> joins =
+                change -> change.batch() == 0 && byPlace.containsKey(change.place()) && commits.test(change.commit());
         var concerns = new LastResult<>(changes -> changes.stream().anyMatch(joins));
         var numbered = new LastResult<>(changes -> changes.stream()
                 .map(change -> joins.test(change) ? change.inBatch(byPlace.getOrDefault(change.place(), 0L)) : change)

@@ -14,10 +14,12 @@ import java.util.Set;
  * @param place the path of a field without keys and positions, the container of a node that is read, or the name of its kind
  * @param subject its name for operators: the path of the node that is read, or else the place
  * @param commit the sequence of the commit that made it; 0 if that is unknown
+ * @param author the hash of that commit's author
  * @param batch the number of its {@link Batch}; 0 until a change of its place enters a wave
  * @param isRestored whether a deadline's rollback has brought back a value that the target had passed
  */
-public record Change(long id, Kind kind, String place, String subject, long commit, long batch, boolean isRestored) {
+public record Change(
+        long id, Kind kind, String place, String subject, long commit, int author, long batch, boolean isRestored) {
 
     /** The origin of a change. */
     public enum Kind {
@@ -37,7 +39,7 @@ public record Change(long id, Kind kind, String place, String subject, long comm
 
     /** Returns a change without a commit and a batch. */
     public static Change of(Kind kind, String place, String subject, String value) {
-        return new Change(hash(hash(0, place), value), kind, place, subject, 0, 0, false);
+        return new Change(hash(hash(0, place), value), kind, place, subject, 0, 0, 0, false);
     }
 
     /** Returns a change of a target as a whole. */
@@ -49,12 +51,12 @@ public record Change(long id, Kind kind, String place, String subject, long comm
         return of(kind, place, place, kind + path);
     }
 
-    public Change madeBy(long sequence, boolean restores) {
-        return new Change(id, kind, place, subject, sequence, batch, restores);
+    public Change madeBy(long sequence, int by, boolean restores) {
+        return new Change(id, kind, place, subject, sequence, by, batch, restores);
     }
 
     public Change inBatch(long number) {
-        return new Change(id, kind, place, subject, commit, number, isRestored);
+        return new Change(id, kind, place, subject, commit, author, number, isRestored);
     }
 
     public boolean isOfTarget() {
@@ -68,6 +70,11 @@ public record Change(long id, Kind kind, String place, String subject, long comm
 
     long batchGroup() {
         return hash(4 * batch + 2, place);
+    }
+
+    /** Returns the key of its author's part of that group. The edit of one team must not be the canary of another team's script. */
+    long authorGroup() {
+        return mix(batchGroup() + author);
     }
 
     public static Set<Long> ids(Collection<Change> changes) {
@@ -90,12 +97,13 @@ public record Change(long id, Kind kind, String place, String subject, long comm
         return keys;
     }
 
-    /** Returns the keys that need room in a wave, which include one for each whole commit. */
+    /** Returns the keys that need room in a wave, which include those of whole commits and of authors. */
     static Set<Long> sizedKeys(Collection<Change> changes) {
         Set<Long> keys = keys(changes);
         for (Change change : changes) {
             if (change.isInCommit()) {
                 keys.add(hash(4 * change.commit + 3, ""));
+                keys.add(change.authorGroup());
             }
         }
         return keys;

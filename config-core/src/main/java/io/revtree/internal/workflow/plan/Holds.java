@@ -47,11 +47,19 @@ public final class Holds {
         Set<Long> keys = Change.keys(carrier.changes());
         if (carrier.isAbsent()) {
             carrier.changes().forEach(change -> keys.remove(change.batchGroup()));
+            initialValues(carrier).forEach(change -> keys.remove(change.id()));
         }
         if (carrier.isTolerated()) {
             keys.removeAll(Change.keys(carrier.failedWith()));
         }
         return keys;
+    }
+
+    /** Returns the changes that came with the addition of a target. Most other hosts have such values, or get them for reasons of their own. */
+    private static Stream<Change> initialValues(Carrier carrier) {
+        return carrier.changes().stream()
+                .filter(change -> change.kind() == Change.Kind.ADDITION)
+                .flatMap(addition -> carrier.changes().stream().filter(change -> change.commit() == addition.commit()));
     }
 
     /** Returns the oldest halt that holds a carrier; null for none. */

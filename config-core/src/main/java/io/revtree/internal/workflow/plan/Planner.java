@@ -337,12 +337,7 @@ public final class Planner {
         }
         board.lastWave += choice.members.isEmpty() ? 0 : 1;
         choice.members.forEach(member -> board.put(member.entering(board.lastWave)));
-        List<Change> entering = new ArrayList<>();
-        LastResult.forEachRun(
-                choice.members,
-                member -> member.isOnTrial() ? member.sent() : member.changes(),
-                (changes, count) -> entering.addAll(changes));
-        board.beginBatches(entering.stream(), start);
+        board.beginBatchesOfWave(start);
         board.forgetBatches();
         board.seats = choice.seats;
         board.isChosen = true;
@@ -407,7 +402,7 @@ public final class Planner {
         List.copyOf(board.carriers.values())
                 .forEach(carrier -> board.put(carrier.mapped(
                         changes -> changes.stream()
-                                .map(change -> change.madeBy(0, false))
+                                .map(change -> change.madeBy(0, change.author(), false))
                                 .toList(),
                         0)));
     }

@@ -53,7 +53,10 @@ public record Proofs(Map<Long, Cohort> cohorts) {
         var proved = new LastResult<>(changes -> {
             Set<Long> keys = Change.sizedKeys(changes);
             // Changes that are yet to come would inherit the proof of an unnumbered batch.
-            changes.forEach(change -> keys.remove(change.inBatch(0).batchGroup()));
+            for (Change change : changes) {
+                keys.remove(change.inBatch(0).batchGroup());
+                keys.remove(change.inBatch(0).authorGroup());
+            }
             keys.retainAll(carried);
             return keys;
         });

@@ -250,6 +250,7 @@ public final class StoredBoard {
                 row.getPlace(),
                 row.getSubject().isEmpty() ? row.getPlace() : row.getSubject(),
                 row.getCommit(),
+                row.getAuthor(),
                 row.getBatch(),
                 row.getIsRestored());
     }
@@ -263,6 +264,7 @@ public final class StoredBoard {
                     .setPlace(change.place())
                     .setSubject(change.subject().equals(change.place()) ? "" : change.subject())
                     .setCommit(change.commit())
+                    .setAuthor(change.author())
                     .setBatch(change.batch())
                     .setIsRestored(change.isRestored())
                     .build());

@@ -174,7 +174,7 @@ final class ModelFleet {
         changes.replaceAll(change -> known.stream()
                 .filter(each -> each.id() == change.id())
                 .findFirst()
-                .orElse(change.madeBy(commit, restores)));
+                .orElse(change.madeBy(commit, 0, restores)));
         Ring ring = rings == 1 ? Ring.UNSET : new Ring(ring(host), "ring");
         planner.wants(
                 host,

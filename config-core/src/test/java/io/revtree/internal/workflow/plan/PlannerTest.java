@@ -170,6 +170,33 @@ class PlannerTest {
         assertThat(fleet.with(HARMFUL)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRescueOfTheCanaryProvesNothingForTheRestOfAScript(boolean hasHalted) {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false);
+        for (String host : ALL) {
+            fleet.set(List.of(host), "a", HARMFUL + host);
+            fleet.open();
+        }
+        if (hasHalted) {
+            fleet.close();
+        }
+        fleet.set(CANARY, "a", "1");
+        fleet.run();
+        assertThat(fleet.with(HARMFUL)).containsExactly("h001");
+    }
+
+    @Test
+    void theCorrectionsOfAScriptAreOneBatch() {
+        fleet.commit(() -> {
+            fleet.edit(ALL, "a", "1/");
+            fleet.edit(hosts(19, 20), "a", HARMFUL);
+        });
+        fleet.run();
+        hosts(2, 20).forEach(host -> fleet.set(List.of(host), "a", "2/"));
+        assertThat(fleet.run()).containsExactly(1, 1, 16);
+    }
+
     @Test
     void aCommitForTheFailedTargetAloneReachesIt() {
         fleet.set(ALL, "a", REFUSED);
@@ -261,6 +288,20 @@ class PlannerTest {
         fleet.set(CANARY, "a", "1");
         fleet.set(hosts(1, 2), "a", "2");
         assertThat(fleet.run()).containsExactly(1);
+    }
+
+    @Test
+    void aHostThatIsNotInstalledHoldsTheNextRingOnlyForItsLaterChanges() {
+        fleet = fleet(2, 0, false);
+        fleet.switchOff(hosts(20, 21));
+        fleet.set(hosts(20, 21), "a", "1");
+        fleet.set(hosts(1, 2), "a", "1");
+        fleet.set(hosts(21, 22), "b", "1");
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+        hosts(20, 22).forEach(host -> fleet.set(List.of(host), "c", "1"));
+        fleet.run();
+        assertThat(fleet.behind()).containsExactly("h021");
     }
 
     @Test
