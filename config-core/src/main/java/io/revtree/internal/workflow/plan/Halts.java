@@ -19,6 +19,7 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The beginnings and ends of the halts on a board. Not thread-safe. */
 record Halts(Board board, WaveRules rules) {
@@ -59,13 +60,17 @@ record Halts(Board board, WaveRules rules) {
                         .add(carrier);
             }
         }
-        byPlaces.values().forEach(group -> {
+        byPlaces.forEach((places, group) -> {
+            Halt same = ofThisWave(places);
+            long earlier = same == null ? 0 : same.targets().size();
             Cause cause =
                     group.stream().anyMatch(carrier -> carrier.hasFailed(Cause.LATE)) ? Cause.LATE : Cause.REFUSED;
             begin(
                     group,
                     cause,
-                    reason(cause, group.stream().mapToLong(failed).max().orElseThrow()),
+                    reason(
+                            cause,
+                            earlier + group.stream().mapToLong(failed).max().orElseThrow()),
                     "");
         });
     }
@@ -128,14 +133,7 @@ record Halts(Board board, WaveRules rules) {
             each.forEach(change -> changes.putIfAbsent(change.id(), change));
             places.addAll(places(each));
         });
-        // The failures of one wave in one place share a halt. Two halts would each hold the correction of the other.
-        Halt same = board.halts.values().stream()
-                .filter(halt -> cause != Cause.INTERRUPTED
-                        && !halt.isStop()
-                        && halt.wave() == board.lastWave
-                        && !Collections.disjoint(halt.places(), places))
-                .findFirst()
-                .orElse(null);
+        Halt same = cause == Cause.INTERRUPTED ? null : ofThisWave(places);
         if (same != null) {
             changes.putAll(same.changes());
             places.addAll(same.places());
@@ -145,6 +143,15 @@ record Halts(Board board, WaveRules rules) {
         board.halts.put(number, new Halt(number, board.lastWave, cause, reason, error, changes, places, targets));
         board.needsReview = true;
         board.isChosen = false;
+    }
+
+    /** The failures of one wave in one place share a halt. Two halts would each hold the correction of the other. */
+    private @Nullable Halt ofThisWave(Set<String> places) {
+        return board.halts.values().stream()
+                .filter(halt ->
+                        !halt.isStop() && halt.wave() == board.lastWave && !Collections.disjoint(halt.places(), places))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Ends some halts, and returns whether there were any. */

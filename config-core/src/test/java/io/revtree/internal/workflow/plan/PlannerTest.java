@@ -89,6 +89,19 @@ class PlannerTest {
     }
 
     @Test
+    void aHaltCountsTheLaterFailuresOfItsWave() {
+        fleet = new ModelFleet(20, 1, "3,100%", 0, false);
+        fleet.set(ALL, "a", "1");
+        fleet.open(0);
+        hosts(0, 3).forEach(fleet.planner::called);
+        for (String host : hosts(0, 3)) {
+            fleet.planner.refused(host);
+            fleet.planner.settle();
+        }
+        assertThat(fleet.board.halts.values()).extracting(Halt::reason).containsExactly("3 targets failed");
+    }
+
+    @Test
     void aToleratedFailureHoldsNothing() {
         fleet = fleet(1, 1, false);
         fleet.commit(() -> {
