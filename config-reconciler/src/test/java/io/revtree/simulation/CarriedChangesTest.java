@@ -100,6 +100,57 @@ class CarriedChangesTest {
     }
 
     @Test
+    void aScriptForDevicesThatAreOffHasOneCanary() throws InterruptedException {
+        fleet.run(5, push -> push, () -> {
+            for (int i = 0; i < 5; i++) {
+                fleet.off.add("s" + i);
+                fleet.setVlan("s" + i, 10 + i);
+                fleet.callsIn(2);
+            }
+            fleet.off.clear();
+
+            assertThat(fleet.callsIn(9).split(" ")).singleElement().isNotEqualTo("");
+            fleet.callsIn(45);
+            assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
+        });
+    }
+
+    /** Commits a VLAN of its own for each switch, with a deadline. A call cuts its switch off. */
+    private void runDeadlyScript() {
+        fleet.duringCall = target -> fleet.dead.add(StagedFleet.name(target.path()));
+        for (int i = 0; i < 5; i++) {
+            int host = i;
+            fleet.commitWithin(300, PUSH, edits -> edits.setField(path("s" + host), "vlan", 10 + host));
+            fleet.callsIn(1);
+        }
+        fleet.callsIn(120);
+    }
+
+    @Test
+    void theRollbacksOfAScriptDoNotCutOffOneDeviceAfterAnother() throws InterruptedException {
+        fleet.run(5, push -> push, () -> {
+            runDeadlyScript();
+            assertThat(fleet.dead).containsExactly("s0");
+            assertThat(fleet.rollouts().halted()).isNotNull();
+
+            fleet.callsIn(200);
+            assertThat(fleet.dead).containsExactly("s0");
+            assertThat(fleet.rollouts().halted()).isNull();
+        });
+    }
+
+    @Test
+    void theRestOfAScriptGoesOnWhenItsCanaryIsBack() throws InterruptedException {
+        fleet.run(5, push -> push, () -> {
+            runDeadlyScript();
+            fleet.duringCall = target -> {};
+            fleet.dead.clear();
+
+            assertThat(fleet.callsIn(9)).isEqualTo("s0 s1");
+        });
+    }
+
+    @Test
     void theSameValueAtAnotherPortIsAnotherChange() throws InterruptedException {
         fleet.run(10, push -> push.waves("1"), () -> {
             IntConsumer addPort = number -> fleet.root()

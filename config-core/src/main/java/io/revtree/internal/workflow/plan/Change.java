@@ -77,6 +77,11 @@ public record Change(
         return mix(batchGroup() + author);
     }
 
+    /** Returns the key of its author and its place, which is that part before any batch. */
+    long origin() {
+        return inBatch(0).authorGroup();
+    }
+
     public static Set<Long> ids(Collection<Change> changes) {
         Set<Long> ids = new HashSet<>();
         changes.forEach(change -> ids.add(change.id));
@@ -109,7 +114,7 @@ public record Change(
         return keys;
     }
 
-    private boolean isInCommit() {
+    boolean isInCommit() {
         return kind != Kind.DEPARTURE && kind != Kind.REPETITION;
     }
 

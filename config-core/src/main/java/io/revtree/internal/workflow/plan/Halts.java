@@ -5,6 +5,7 @@ import io.revtree.internal.workflow.plan.Carrier.Stage;
 import io.revtree.internal.workflow.plan.Failure.Cause;
 import io.revtree.internal.workflow.plan.Failure.Weight;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -140,9 +141,38 @@ record Halts(Board board, WaveRules rules) {
             targets.addAll(same.targets());
         }
         long number = same == null ? ++board.lastHalt : same.number();
-        board.halts.put(number, new Halt(number, board.lastWave, cause, reason, error, changes, places, targets));
+        board.halts.put(
+                number,
+                new Halt(
+                        number,
+                        board.lastWave,
+                        cause,
+                        reason,
+                        error,
+                        changes,
+                        places,
+                        targets,
+                        cause == Cause.INTERRUPTED ? Set.of() : siblings(changes.values(), places)));
         board.needsReview = true;
         board.isChosen = false;
+    }
+
+    /** A value for a single target, such as a password, is known to be like others only by its place and its author. */
+    private Set<Long> siblings(Collection<Change> failed, Set<String> places) {
+        Map<Long, Long> carriers = new HashMap<>();
+        LastResult.forEachRun(
+                board.staged(),
+                Carrier::changes,
+                (changes, count) -> changes.forEach(change -> carriers.merge(change.id(), count, Long::sum)));
+        Predicate<Change> isSingle =
+                change -> places.contains(change.place()) && carriers.getOrDefault(change.id(), 0L) == 1;
+        Set<Long> origins = failed.stream().filter(isSingle).map(Change::origin).collect(Collectors.toSet());
+        return board.staged().stream()
+                .filter(carrier -> carrier.failure() == null)
+                .flatMap(carrier -> Change.own(carrier.changes()).stream())
+                .filter(change -> isSingle.test(change) && origins.contains(change.origin()))
+                .map(Change::commitGroup)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The failures of one wave in one place share a halt. Two halts would each hold the correction of the other. */
@@ -169,12 +199,26 @@ record Halts(Board board, WaveRules rules) {
                 .anyMatch(change -> places.contains(change.place()));
     }
 
+    /**
+     * Returns whether the siblings of a withdrawn value still wait for its target. The rollbacks of a script would otherwise cut off one device
+     * after another. A target that is itself held does not count, or two halts could wait for each other.
+     */
+    private boolean awaitsRecovery(Halt halt, Set<Long> carried) {
+        if (halt.siblings().stream().noneMatch(carried::contains)) {
+            return false;
+        }
+        Holds holds = new Holds(board.staged(), board.halts.values(), rules);
+        return halt.targets().stream()
+                .map(board.carriers::get)
+                .anyMatch(carrier -> carrier != null && carrier.failure() != null && !holds.isHalted(carrier));
+    }
+
     /** Ends the halts and trials whose changes are gone, and takes back the permissions that a halt or a suspect has overtaken. */
     void review() {
         Set<Long> carried = board.carriedKeys();
         end(halt -> halt.isStop()
                 ? !isInUse(halt.places())
-                : !carried.containsAll(halt.changes().keySet()));
+                : !carried.containsAll(halt.changes().keySet()) && !awaitsRecovery(halt, carried));
         List<Carrier> staged = board.staged();
         Holds holds = new Holds(staged, board.halts.values(), rules);
         for (Carrier carrier : staged) {

@@ -98,6 +98,13 @@ public final class Holds {
                 .orElse(null);
     }
 
+    /** Returns whether a carrier would newly get the very value with which a suspect has failed. */
+    boolean wantsFailedValue(Carrier carrier) {
+        Set<Long> own = Change.ids(carrier.unresolved());
+        return carrier.changes().stream()
+                .anyMatch(change -> !own.contains(change.id()) && suspects.containsKey(change.id()));
+    }
+
     /** Returns whether a suspect cannot enter a wave. */
     public boolean isStuck(Carrier suspect) {
         return suspect.isAbsent() || halt(suspect) != null;

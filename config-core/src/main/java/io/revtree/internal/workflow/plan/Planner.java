@@ -27,7 +27,7 @@ public final class Planner {
 
     private final Board board;
     private final WaveRules rules;
-    private final Batch.Start start;
+    private final Batches batches;
     private final Consumer<Carrier> onPass;
     private final Halts halts;
     private final List<String> unjudged = new ArrayList<>();
@@ -36,7 +36,7 @@ public final class Planner {
     public Planner(Board board, WaveRules rules, Batch.Start start, Consumer<Carrier> onPass) {
         this.board = board;
         this.rules = rules;
-        this.start = start;
+        this.batches = new Batches(board, start);
         this.onPass = onPass;
         this.halts = new Halts(board, rules);
     }
@@ -302,9 +302,9 @@ public final class Planner {
                 .distinct()
                 .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
                 .filter(carrier -> carrier.failure() != null);
-        board.beginBatches(failed.get().flatMap(carrier -> carrier.failedWith().stream()), start);
+        batches.begin(failed.get().flatMap(carrier -> carrier.failedWith().stream()));
         List<Carrier> counted = failed.get().toList();
-        board.tally(counted, false);
+        batches.tally(counted, false);
         unjudged.clear();
         return counted;
     }
@@ -324,6 +324,7 @@ public final class Planner {
         countFailures();
         halts.judge();
         settle();
+        batches.reuniteUntried();
         if (!board.proofs.cohorts().isEmpty()) {
             board.proofs.update(Map.of(), board.carriedKeys());
         }
@@ -337,8 +338,8 @@ public final class Planner {
         }
         board.lastWave += choice.members.isEmpty() ? 0 : 1;
         choice.members.forEach(member -> board.put(member.entering(board.lastWave)));
-        board.beginBatchesOfWave(start);
-        board.forgetBatches();
+        batches.beginForWave();
+        batches.forgetUnused();
         board.seats = choice.seats;
         board.isChosen = true;
     }
@@ -380,7 +381,7 @@ public final class Planner {
                                     .noneMatch(halt ->
                                             !halt.isStop() && halt.targets().contains(member.path())))
                     .forEach(member -> proved.put(member.path(), member.sent()));
-            board.tally(applied, true);
+            batches.tally(applied, true);
             applied.forEach(member -> board.put(member.path(), passed(member)));
             board.proofs.update(proved, board.carriedKeys());
         } else if (!applied.isEmpty()) {
@@ -420,7 +421,8 @@ public final class Planner {
                                 old.error().isEmpty() ? "" : replacement,
                                 old.changes(),
                                 old.places(),
-                                old.targets())));
+                                old.targets(),
+                                old.siblings())));
         Map.copyOf(board.batches)
                 .forEach((number, old) -> board.batches.put(
                         number,
@@ -447,12 +449,10 @@ public final class Planner {
     /** Gives a batch to some changes of some targets before any wave does, with a number if that is still free. */
     public void beginBatches(long number, List<String> paths, Predicate<Change> isOwn) {
         board.lastBatch = Math.max(board.lastBatch, number - 1);
-        board.beginBatches(
-                paths.stream()
-                        .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
-                        .flatMap(carrier -> carrier.changes().stream())
-                        .filter(isOwn),
-                start);
+        batches.begin(paths.stream()
+                .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
+                .flatMap(carrier -> carrier.changes().stream())
+                .filter(isOwn));
     }
 
     /** Takes over a halt of targets that {@link #hadFailed}. */
@@ -497,7 +497,7 @@ public final class Planner {
                                 : accepted(carrier, carrier.hasFailed(Cause.REFUSED) ? Cause.REFUSED : Cause.LATE));
             }
         }
-        board.tally(members, true);
+        batches.tally(members, true);
         board.proofs.update(proved, board.carriedKeys());
         return halts.end(halt -> halt.batches().contains(batch)) || !proved.isEmpty();
     }

@@ -55,7 +55,7 @@ public record Proofs(Map<Long, Cohort> cohorts) {
             // Changes that are yet to come would inherit the proof of an unnumbered batch.
             for (Change change : changes) {
                 keys.remove(change.inBatch(0).batchGroup());
-                keys.remove(change.inBatch(0).authorGroup());
+                keys.remove(change.origin());
             }
             keys.retainAll(carried);
             return keys;

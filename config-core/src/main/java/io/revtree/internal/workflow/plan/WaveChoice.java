@@ -171,7 +171,7 @@ final class WaveChoice {
                         : carrier.presence() == Presence.PRESENT && !carrier.isTolerated());
     }
 
-    /** Suspects go first, in waves of their own, and of these the ones that take no change from another. */
+    /** Suspects go first, in waves of their own, and of these the ones that wait for no other, or only for a group of another. */
     private List<Unit> candidates(List<Unit> ready) {
         List<Unit> all = ready.stream()
                 .filter(unit -> unit.all(this::isAwaitable) && fits(limitedKeys(unit, Carrier::changes)))
@@ -184,7 +184,10 @@ final class WaveChoice {
         if (!first.isEmpty() || members.stream().anyMatch(Carrier::isSuspect)) {
             return first;
         }
-        return suspects.isEmpty() ? all : suspects;
+        List<Unit> second = suspects.stream()
+                .filter(unit -> !unit.any(holds::wantsFailedValue))
+                .toList();
+        return !second.isEmpty() ? second : suspects.isEmpty() ? all : suspects;
     }
 
     private void admit(Unit unit) {

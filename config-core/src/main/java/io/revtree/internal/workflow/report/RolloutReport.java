@@ -182,7 +182,8 @@ public final class RolloutReport {
         Carrier absent = absentPredecessor(carrier);
         if (absent != null) {
             return "waits for " + (seesAll ? absent.path() + ", " : "")
-                    + "an absent target with a lower value of --wave-by";
+                    + "an absent target with a lower value of --wave-by"
+                    + (seesAll ? "; to go on without it: revtree rollout " + name + " now " + absent.path() : "");
         }
         return clock.windowOpens() != null ? "waits for the window" : "waits for its wave";
     }

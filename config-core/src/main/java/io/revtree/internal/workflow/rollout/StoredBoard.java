@@ -283,7 +283,8 @@ public final class StoredBoard {
                 row.getError(),
                 changes,
                 new LinkedHashSet<>(row.getPlacesList()),
-                new LinkedHashSet<>(row.getTargetsList()));
+                new LinkedHashSet<>(row.getTargetsList()),
+                new LinkedHashSet<>(row.getSiblingsList()));
     }
 
     private static HaltRow haltRow(String key, Halt halt) {
@@ -296,6 +297,7 @@ public final class StoredBoard {
                 .addAllChanges(rows(halt.changes().values()))
                 .addAllPlaces(halt.places())
                 .addAllTargets(halt.targets())
+                .addAllSiblings(halt.siblings())
                 .build();
     }
 

@@ -48,6 +48,10 @@ final class DeviceOracle {
         });
     }
 
+    void belongsToScript(String field, String value, int script) {
+        groups.put(field + value, "the values of script " + script);
+    }
+
     void waveEnded() {
         ringsOfWave.clear();
         harmedInWave.clear();

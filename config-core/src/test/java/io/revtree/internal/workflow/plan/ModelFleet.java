@@ -40,6 +40,7 @@ final class ModelFleet {
     private final Set<String> repeated = new HashSet<>();
     private Map<String, Map<String, String>> previous;
     private long commit;
+    private int author;
 
     ModelFleet(int hosts, int rings, String sizes, int tolerance, boolean excusesAbsent) {
         this.rings = rings;
@@ -81,6 +82,17 @@ final class ModelFleet {
 
     void set(List<String> hosts, String field, String value) {
         commit(() -> edit(hosts, field, value));
+    }
+
+    /** Makes a commit for each host, as an author of its own, while the waves go on. */
+    void script(List<String> hosts, String field, String value) {
+        author = (int) commit + 1;
+        for (String host : hosts) {
+            set(List.of(host), field, value + "/");
+            oracle.belongsToScript(field, value + "/" + host, author);
+            open();
+        }
+        author = 0;
     }
 
     /** Sets a field within a {@link #commit}, and adds the hosts that the tree lacks. */
@@ -174,7 +186,7 @@ final class ModelFleet {
         changes.replaceAll(change -> known.stream()
                 .filter(each -> each.id() == change.id())
                 .findFirst()
-                .orElse(change.madeBy(commit, 0, restores)));
+                .orElse(change.madeBy(commit, author, restores)));
         Ring ring = rings == 1 ? Ring.UNSET : new Ring(ring(host), "ring");
         planner.wants(
                 host,

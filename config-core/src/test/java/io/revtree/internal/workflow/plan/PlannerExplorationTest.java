@@ -85,7 +85,7 @@ class PlannerExplorationTest {
         int to = Math.min(size + 3, from + List.of(1, 1, 5, size).get(random.nextInt(4)));
         String kind =
                 random.nextInt(4) > 0 ? "v" : List.of(REFUSED, HARMFUL, DEADLY).get(random.nextInt(3));
-        return switch (random.nextInt(16)) {
+        return switch (random.nextInt(18)) {
             case 0, 1, 2, 3 ->
                 set(
                         from,
@@ -95,6 +95,11 @@ class PlannerExplorationTest {
             case 4 -> new Event("correct", fleet -> fleet.correct(step % 2 == 0 ? "0" : "v" + step));
             case 5 -> new Event("off " + from + ".." + (to - 1), fleet -> fleet.switchOff(hosts(from, to)));
             case 6, 7, 8 -> new Event("wave", ModelFleet::wave);
+            case 9 ->
+                new Event(
+                        "script " + kind + " for " + from + ".." + (to - 1),
+                        fleet -> fleet.script(hosts(from, Math.min(to, from + 8)), "a", kind + step));
+            case 10 -> new Event("rescue", fleet -> fleet.set(fleet.with("!"), "a", step % 2 == 0 ? "0" : "v" + step));
             default -> EVENTS.get(random.nextInt(7, EVENTS.size()));
         };
     }

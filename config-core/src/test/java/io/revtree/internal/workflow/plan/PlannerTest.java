@@ -102,6 +102,25 @@ class PlannerTest {
     }
 
     @Test
+    void ofTwoSuspectsTheOneGoesFirstThatTakesNoFailedValue() {
+        fleet.commit(() -> {
+            fleet.edit(hosts(0, 2), "a", REFUSED);
+            fleet.edit(hosts(0, 2), "b", "1/");
+        });
+        fleet.planner.hadFailed(
+                "h000",
+                Failure.Cause.CHECK,
+                Failure.Weight.SUSPECT,
+                change -> change.place().equals("b"));
+        fleet.planner.hadFailed(
+                "h001",
+                Failure.Cause.CHECK,
+                Failure.Weight.SUSPECT,
+                change -> change.place().equals("a"));
+        assertThat(fleet.wave()).containsExactly("h001");
+    }
+
+    @Test
     void aToleratedFailureHoldsNothing() {
         fleet = fleet(1, 1, false);
         fleet.commit(() -> {
@@ -273,6 +292,18 @@ class PlannerTest {
         fleet.switchOn(ALL);
         assertThat(fleet.behind()).hasSize(18);
         assertThat(fleet.run()).containsExactly(18);
+    }
+
+    @Test
+    void aLaterEditIsNotTheCanaryOfAScriptForAbsentHosts() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false);
+        fleet.switchOff(hosts(1, 20));
+        hosts(1, 20).forEach(host -> fleet.set(List.of(host), "a", HARMFUL + host));
+        fleet.set(CANARY, "a", "1");
+        fleet.run();
+        fleet.switchOn(ALL);
+        fleet.run();
+        assertThat(fleet.with(HARMFUL)).hasSize(1);
     }
 
     @Test

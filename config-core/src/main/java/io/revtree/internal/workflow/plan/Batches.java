@@ -1,0 +1,153 @@
+package io.revtree.internal.workflow.plan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The grouping of the changes on a board into batches. Not thread-safe. */
+record Batches(Board board, Batch.Start start) {
+
+    /**
+     * Begins the batches for the members of a new wave. A member is the canary only for the commits of targets that could have had its place.
+     * The rescue of a failed one must not prove the rest of its script, nor today's edit the old commits for devices that are off.
+     */
+    void beginForWave() {
+        beginFor(member -> member.failure() != null, carrier -> carrier.failure() != null);
+        beginFor(member -> !member.isOnTrial(), carrier -> !carrier.isAbsent());
+        beginFor(Carrier::isOnTrial, carrier -> true); // it has come by an invitation
+    }
+
+    private void beginFor(Predicate<Carrier> members, Predicate<Carrier> peers) {
+        List<Change> entering = new ArrayList<>();
+        LastResult.forEachRun(
+                board.wave(),
+                member -> members.test(member) ? member.tried() : List.of(),
+                (changes, count) -> entering.addAll(changes));
+        entering.removeIf(change -> change.batch() != 0);
+        if (!entering.isEmpty()) {
+            Set<Long> commits = entering.stream().map(Change::commit).collect(Collectors.toSet());
+            LastResult.forEachRun(
+                    board.staged(),
+                    carrier -> peers.test(carrier) ? carrier.changes() : List.of(),
+                    (changes, count) -> changes.forEach(change -> commits.add(change.commit())));
+            begin(entering.stream(), commits::contains);
+        }
+    }
+
+    /** Gives a batch to all changes without one in the places of some changes, and in the other places that their commits have changed. */
+    void begin(Stream<Change> entering) {
+        begin(entering, commit -> true);
+    }
+
+    private void begin(Stream<Change> entering, LongPredicate commits) {
+        Map<Long, Long> byCommit = new HashMap<>();
+        Map<String, Long> byPlace = new HashMap<>();
+        entering.filter(change -> change.batch() == 0)
+                .sorted(Comparator.comparingLong(Change::commit))
+                .forEach(change -> byPlace.computeIfAbsent(
+                        change.place(),
+                        place -> byCommit.computeIfAbsent(change.commit(), commit -> ++board.lastBatch)));
+        if (byPlace.isEmpty()) {
+            return;
+        }
+        LastResult.forEachRun(
+                board.staged(),
+                Carrier::changes,
+                (changes, count) -> changes.forEach(change -> {
+                    Long number = change.batch() == 0 ? byCommit.get(change.commit()) : null;
+                    if (number != null) {
+                        byPlace.putIfAbsent(change.place(), number);
+                    }
+                }));
+        byCommit.values().forEach(number -> board.batches.put(number, new Batch(number, start, List.of())));
+        renumber(
+                change -> change.batch() == 0 && byPlace.containsKey(change.place()) && commits.test(change.commit()),
+                change -> byPlace.getOrDefault(change.place(), 0L));
+    }
+
+    private void renumber(Predicate<Change> joins, ToLongFunction<Change> batch) {
+        var concerns = new LastResult<>(changes -> changes.stream().anyMatch(joins));
+        var numbered = new LastResult<>(changes -> changes.stream()
+                .map(change -> joins.test(change) ? change.inBatch(batch.applyAsLong(change)) : change)
+                .toList());
+        for (Carrier carrier : board.staged()) {
+            if (carrier.isTouched() || concerns.apply(carrier.changes())) {
+                board.put(carrier.mapped(numbered, carrier.load().since()));
+            }
+        }
+    }
+
+    /**
+     * Takes the untried changes of one author in one place out of their batches, if they are in several. A script may be spread over many, as
+     * when its devices turn out to be off one by one, and each part would have a canary in the same wave.
+     */
+    void reuniteUntried() {
+        Set<Long> tried = new HashSet<>(board.proofs.counts().keySet());
+        LastResult.forEachRun(
+                board.staged(),
+                Carrier::unresolved,
+                (changes, count) -> changes.forEach(change -> tried.add(change.authorGroup())));
+        board.halts
+                .values()
+                .forEach(halt -> halt.changes().values().forEach(change -> tried.add(change.authorGroup())));
+        Map<Long, Set<Long>> byOrigin = new HashMap<>();
+        LastResult.forEachRun(
+                board.staged(),
+                Carrier::changes,
+                (changes, count) -> changes.stream()
+                        .filter(change -> change.isInCommit() && !tried.contains(change.authorGroup()))
+                        .forEach(change -> byOrigin.computeIfAbsent(change.origin(), first -> new HashSet<>())
+                                .add(change.authorGroup())));
+        Set<Long> spread = byOrigin.values().stream()
+                .filter(groups -> groups.size() > 1)
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+        if (!spread.isEmpty()) {
+            renumber(change -> spread.contains(change.authorGroup()), change -> 0);
+        }
+    }
+
+    /** Deletes the batches that no carrier and no halt names. */
+    void forgetUnused() {
+
+        Set<Long> unused = new HashSet<>(board.batches.keySet());
+        for (var named :
+                List.<Function<Carrier, List<Change>>>of(Carrier::changes, Carrier::sent, Carrier::failedWith)) {
+            LastResult.forEachRun(
+                    board.staged(),
+                    named,
+                    (changes, count) -> changes.forEach(change -> unused.remove(change.batch())));
+        }
+        board.halts.values().forEach(halt -> halt.batches().forEach(unused::remove));
+        unused.forEach(board.batches::remove);
+    }
+
+    /** Counts the verdict on some carriers for the batches of the changes that they have tried. */
+    void tally(List<Carrier> judged, boolean hasPassed) {
+        Map<Long, Long> counts = new HashMap<>();
+        LastResult.forEachRun(
+                judged,
+                carrier -> carrier.counts() || !hasPassed ? carrier.tried() : List.of(),
+                (tried, count) -> tried.stream()
+                        .map(Change::batch)
+                        .distinct()
+                        .forEach(number -> counts.merge(number, count, Long::sum)));
+        counts.forEach((number, count) -> board.batches.computeIfPresent(
+                number,
+                (same, batch) -> batch.plus(new Batch.Tally(
+                        board.lastWave,
+                        hasPassed ? count : 0,
+                        hasPassed ? 0 : count,
+                        judged.get(0).ring().text()))));
+    }
+}
