@@ -17,6 +17,7 @@ import io.revtree.status.Rollout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The changes that targets carry, as real commits make them, in the waves of {@link WavesTest}. */
@@ -121,7 +123,7 @@ class CarriedChangesTest {
         for (int i = 0; i < 5; i++) {
             int host = i;
             fleet.commitWithin(300, PUSH, edits -> edits.setField(path("s" + host), "vlan", 10 + host));
-            fleet.callsIn(1);
+            fleet.callsIn(8);
         }
         fleet.callsIn(120);
     }
@@ -136,6 +138,47 @@ class CarriedChangesTest {
             fleet.callsIn(200);
             assertThat(fleet.dead).containsExactly("s0");
             assertThat(fleet.rollouts().halted()).isNull();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, true", "1, 1, false", "0, 1, true", "1, 2, true"})
+    void withdrawingAScriptDuringItsSoakCutsOffNoFurtherDevice(int step, int corrected, boolean seemsAbsent)
+            throws InterruptedException {
+        fleet.run(5, push -> push, () -> {
+            Set<String> cutOff = seemsAbsent ? fleet.off : fleet.dead;
+            IntConsumer script = value -> IntStream.range(0, 5).forEach(i -> {
+                fleet.setVlan("s" + i, value + (value < 10 ? 0 : step * i));
+                fleet.callsIn(1);
+                fleet.devices.forEach((name, config) -> {
+                    if (config.vlan() >= 10) {
+                        cutOff.add(name);
+                    }
+                });
+            });
+            script.accept(10);
+            script.accept(corrected);
+            fleet.callsIn(60);
+
+            assertThat(cutOff).containsExactly("s0");
+            assertThat(fleet.rollouts().halted()).isNull();
+            assertThat(fleet.devices).containsEntry("s4", new StagedFleet.Config(corrected, 1500));
+        });
+    }
+
+    @Test
+    void aCanaryThatIsGoneWhenItsValueIsWithdrawnHaltsTheRestOfItsScript() throws InterruptedException {
+        fleet.run(3, push -> push, () -> {
+            IntStream.range(0, 3).forEach(i -> fleet.setVlan("s" + i, 10 + i));
+            fleet.callsIn(2);
+            fleet.off.add("s0");
+            fleet.setVlan("s0", 1);
+            assertThat(fleet.callsIn(30)).isEmpty();
+            assertThat(fleet.rollouts().open())
+                    .anyMatch(rollout -> rollout.causes().equals(List.of(path("s0"))));
+
+            fleet.reconcilers().retryAll(PUSH);
+            assertThat(fleet.callsIn(2)).isEqualTo("s1");
         });
     }
 

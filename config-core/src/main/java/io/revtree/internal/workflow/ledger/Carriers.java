@@ -52,6 +52,7 @@ final class Carriers {
         this.timeline = timeline;
         this.head = timeline.head();
         this.loads = loads;
+        records.board().head = head.commit().sequence();
         this.planner =
                 records.planner(new Batch.Start(RecordIds.bytes(head.commit().id()), now), passed -> {
                     rollbacks.notePass(passed);

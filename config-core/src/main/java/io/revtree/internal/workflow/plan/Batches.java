@@ -1,14 +1,13 @@
 package io.revtree.internal.workflow.plan;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -18,61 +17,58 @@ import java.util.stream.Stream;
 record Batches(Board board, Batch.Start start) {
 
     /**
-     * Begins the batches for the members of a new wave. A member is the canary only for the commits of targets that could have had its place.
-     * The rescue of a failed one must not prove the rest of its script, nor today's edit the old commits for devices that are off.
+     * Begins the batches for the members of a new wave. They are not the canaries of older commits that wait in their ring: a correction must
+     * not prove the rest of its script, nor today's edit the commits for devices that are off.
      */
     void beginForWave() {
-        beginFor(member -> member.failure() != null, carrier -> carrier.failure() != null);
-        beginFor(member -> !member.isOnTrial(), carrier -> !carrier.isAbsent());
-        beginFor(Carrier::isOnTrial, carrier -> true); // it has come by an invitation
-    }
-
-    private void beginFor(Predicate<Carrier> members, Predicate<Carrier> peers) {
+        List<Carrier> wave = board.wave();
         List<Change> entering = new ArrayList<>();
-        LastResult.forEachRun(
-                board.wave(),
-                member -> members.test(member) ? member.tried() : List.of(),
-                (changes, count) -> entering.addAll(changes));
+        LastResult.forEachRun(wave, Carrier::tried, (changes, count) -> entering.addAll(changes));
         entering.removeIf(change -> change.batch() != 0);
         if (!entering.isEmpty()) {
-            Set<Long> commits = entering.stream().map(Change::commit).collect(Collectors.toSet());
+            Set<Long> inRing = new HashSet<>();
             LastResult.forEachRun(
                     board.staged(),
-                    carrier -> peers.test(carrier) ? carrier.changes() : List.of(),
-                    (changes, count) -> changes.forEach(change -> commits.add(change.commit())));
-            begin(entering.stream(), commits::contains);
+                    carrier -> carrier.ring().compareTo(wave.get(0).ring()) <= 0 ? carrier.changes() : List.of(),
+                    (changes, count) -> changes.forEach(change -> inRing.add(change.commit())));
+            begin(entering.stream(), inRing);
         }
+    }
+
+    /** Begins an empty batch, and returns its number. */
+    long next() {
+        long number = ++board.lastBatch;
+        board.batches.put(number, new Batch(number, start, List.of()));
+        return number;
     }
 
     /** Gives a batch to all changes without one in the places of some changes, and in the other places that their commits have changed. */
     void begin(Stream<Change> entering) {
-        begin(entering, commit -> true);
+        begin(entering, Set.of());
     }
 
-    private void begin(Stream<Change> entering, LongPredicate commits) {
-        Map<Long, Long> byCommit = new HashMap<>();
-        Map<String, Long> byPlace = new HashMap<>();
+    /** @param rivals the commits that do not join the batch of a newer one */
+    private void begin(Stream<Change> entering, Set<Long> rivals) {
+        Map<Long, Long> numbers = new HashMap<>();
+        Map<String, Long> firstCommits = new HashMap<>();
         entering.filter(change -> change.batch() == 0)
-                .sorted(Comparator.comparingLong(Change::commit))
-                .forEach(change -> byPlace.computeIfAbsent(
-                        change.place(),
-                        place -> byCommit.computeIfAbsent(change.commit(), commit -> ++board.lastBatch)));
-        if (byPlace.isEmpty()) {
+                .forEach(change -> firstCommits.merge(change.place(), change.commit(), Math::min));
+        if (firstCommits.isEmpty()) {
             return;
         }
+        new TreeSet<>(firstCommits.values()).forEach(commit -> numbers.put(commit, next()));
         LastResult.forEachRun(
                 board.staged(),
                 Carrier::changes,
-                (changes, count) -> changes.forEach(change -> {
-                    Long number = change.batch() == 0 ? byCommit.get(change.commit()) : null;
-                    if (number != null) {
-                        byPlace.putIfAbsent(change.place(), number);
-                    }
-                }));
-        byCommit.values().forEach(number -> board.batches.put(number, new Batch(number, start, List.of())));
+                (changes, count) -> changes.stream()
+                        .filter(change -> change.batch() == 0 && numbers.containsKey(change.commit()))
+                        .forEach(change -> firstCommits.putIfAbsent(change.place(), change.commit())));
         renumber(
-                change -> change.batch() == 0 && byPlace.containsKey(change.place()) && commits.test(change.commit()),
-                change -> byPlace.getOrDefault(change.place(), 0L));
+                change -> {
+                    Long first = change.batch() == 0 ? firstCommits.get(change.place()) : null;
+                    return first != null && (change.commit() >= first || !rivals.contains(change.commit()));
+                },
+                change -> numbers.getOrDefault(firstCommits.get(change.place()), 0L));
     }
 
     private void renumber(Predicate<Change> joins, ToLongFunction<Change> batch) {

@@ -21,6 +21,9 @@ public final class Board {
     public final Map<Long, Batch> batches;
     public final Proofs proofs;
 
+    /** The sequence of the commit that the carriers follow. It is not stored. */
+    public long head;
+
     // The highest numbers that were given out.
     public long lastWave;
     public long lastBatch;
@@ -114,16 +117,16 @@ public final class Board {
     private boolean mayEndHaltOrTrial(Carrier old, @Nullable Carrier next) {
         if (old.failure() != null
                 && (next == null || !Objects.equals(asChosen(old), asChosen(next)))
-                && halts.values().stream()
-                        .anyMatch(halt ->
-                                !halt.siblings().isEmpty() && halt.targets().contains(old.path()))) {
+                && halts.values().stream().anyMatch(halt -> halt.targets().contains(old.path()))) {
             return true;
         }
         boolean losesChange = !old.isFree() && (next == null || next.isFree() || !next.carriesAll(old.changes()));
         return losesChange
                 && (old.isOnTrial()
                         || halts.values().stream()
-                                .anyMatch(halt -> old.changes().stream().anyMatch(halt::dependsOn)));
+                                .anyMatch(halt -> old.changes().stream()
+                                        .anyMatch(change -> halt.changes().containsKey(change.id())
+                                                || halt.places().contains(change.place()))));
     }
 
     private void count(@Nullable Carrier carrier, int sign) {
@@ -133,7 +136,7 @@ public final class Board {
 
     /** A choice reads all carriers, so the endless calls for a dead device, and those of a large rollback, must not need new ones. */
     private static @Nullable Carrier asChosen(@Nullable Carrier carrier) {
-        if (carrier == null || carrier.isFree()) {
+        if (carrier == null || (carrier.isFree() && carrier.withdrawn().isEmpty())) {
             return null;
         }
         return carrier.stage() == Stage.PROBED && carrier.invitation() != Invitation.NONE

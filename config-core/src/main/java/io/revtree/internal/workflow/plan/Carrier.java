@@ -131,6 +131,23 @@ public record Carrier(
         return changes().stream().filter(change -> failed.contains(change.id())).toList();
     }
 
+    /** Returns the changes that the tree has taken away during their trial, while nobody knows whether the device has survived them. */
+    List<Change> withdrawn() {
+        if (!hasFailed(Failure.Cause.INTERRUPTED)) {
+            return List.of();
+        }
+        Set<Long> carried = Change.ids(changes());
+        return failedWith().stream()
+                .filter(change -> !carried.contains(change.id()))
+                .toList();
+    }
+
+    Carrier withoutWithdrawn() {
+        return failure == null
+                ? this
+                : failed(new Failure(failure.cause(), failure.weight(), unresolved(), failure.wave()));
+    }
+
     /** Returns the changes with which it takes part in a wave, or has last failed. */
     public List<Change> tried() {
         return isOnTrial() ? sent : stage == Stage.ADMITTED ? changes() : failedWith();

@@ -12,7 +12,6 @@ import java.util.Set;
  * @param error the output of the check; empty for another cause
  * @param changes by their ids
  * @param targets those that have failed; after a stop, those that have the changes
- * @param siblings the groups of the values that the same author has made for other single targets, in the places of such values that failed
  */
 public record Halt(
         long number,
@@ -22,8 +21,7 @@ public record Halt(
         String error,
         Map<Long, Change> changes,
         Set<String> places,
-        Set<String> targets,
-        Set<Long> siblings) {
+        Set<String> targets) {
 
     /** Returns whether an admin has caused the halt. */
     public boolean isStop() {
@@ -40,12 +38,6 @@ public record Halt(
             return !isCorrected;
         }
         return hasChange || Change.own(carrier.changes()).stream().anyMatch(change -> places.contains(change.place()));
-    }
-
-    /** Returns whether the halt may end when a carrier loses a change. */
-    boolean dependsOn(Change change) {
-        return changes.containsKey(change.id())
-                || (isStop() ? places.contains(change.place()) : siblings.contains(change.commitGroup()));
     }
 
     /** Returns the numbers of the roll-outs that are halted by it, in ascending order. */

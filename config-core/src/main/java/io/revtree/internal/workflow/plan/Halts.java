@@ -5,9 +5,9 @@ import io.revtree.internal.workflow.plan.Carrier.Stage;
 import io.revtree.internal.workflow.plan.Failure.Cause;
 import io.revtree.internal.workflow.plan.Failure.Weight;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,38 +141,50 @@ record Halts(Board board, WaveRules rules) {
             targets.addAll(same.targets());
         }
         long number = same == null ? ++board.lastHalt : same.number();
-        board.halts.put(
-                number,
-                new Halt(
-                        number,
-                        board.lastWave,
-                        cause,
-                        reason,
-                        error,
-                        changes,
-                        places,
-                        targets,
-                        cause == Cause.INTERRUPTED ? Set.of() : siblings(changes.values(), places)));
+        board.halts.put(number, new Halt(number, board.lastWave, cause, reason, error, changes, places, targets));
         board.needsReview = true;
         board.isChosen = false;
     }
 
-    /** A value for a single target, such as a password, is known to be like others only by its place and its author. */
-    private Set<Long> siblings(Collection<Change> failed, Set<String> places) {
-        Map<Long, Long> carriers = new HashMap<>();
-        LastResult.forEachRun(
-                board.staged(),
-                Carrier::changes,
-                (changes, count) -> changes.forEach(change -> carriers.merge(change.id(), count, Long::sum)));
-        Predicate<Change> isSingle =
-                change -> places.contains(change.place()) && carriers.getOrDefault(change.id(), 0L) == 1;
-        Set<Long> origins = failed.stream().filter(isSingle).map(Change::origin).collect(Collectors.toSet());
-        return board.staged().stream()
-                .filter(carrier -> carrier.failure() == null)
-                .flatMap(carrier -> Change.own(carrier.changes()).stream())
-                .filter(change -> isSingle.test(change) && origins.contains(change.origin()))
-                .map(Change::commitGroup)
-                .collect(Collectors.toCollection(TreeSet::new));
+    /**
+     * Halts the siblings of the withdrawn changes whose devices do not come back, and forgets those without siblings. The reverts of a script
+     * would otherwise end one soak after another, and no check would ever run.
+     *
+     * @return the places in which the next wave must wait, because a device is still on its way back
+     */
+    Set<String> judgeWithdrawn(Batches batches) {
+        List<Carrier> unjudged = board.carriers.values().stream()
+                .filter(carrier -> !carrier.withdrawn().isEmpty())
+                .toList();
+        if (unjudged.isEmpty()) {
+            return Set.of();
+        }
+        Siblings siblings = new Siblings(board);
+        List<Carrier> lost = new ArrayList<>();
+        Set<String> undecided = new HashSet<>();
+        for (Carrier carrier : unjudged) {
+            if (!siblings.existFor(carrier.withdrawn())) {
+                board.put(carrier.withoutWithdrawn());
+            } else if (carrier.isAbsent() || carrier.isTolerated()) {
+                board.put(carrier.withoutWithdrawn());
+                lost.add(carrier);
+            } else if (carrier.isFree() && carrier.load().unit().isEmpty()) { // a move may itself need a wave
+                undecided.addAll(places(carrier.withdrawn()));
+            }
+        }
+        if (!lost.isEmpty()) {
+            long batch = batches.next();
+            add(
+                    lost.stream()
+                            .map(carrier -> carrier.withdrawn().stream()
+                                    .map(change -> change.inBatch(batch))
+                                    .toList()),
+                    lost.stream().map(Carrier::path),
+                    Cause.LATE,
+                    "a target has not recovered from a withdrawn value, and others of its kind are waiting",
+                    "");
+        }
+        return undecided;
     }
 
     /** The failures of one wave in one place share a halt. Two halts would each hold the correction of the other. */
@@ -204,7 +216,10 @@ record Halts(Board board, WaveRules rules) {
      * after another. A target that is itself held does not count, or two halts could wait for each other.
      */
     private boolean awaitsRecovery(Halt halt, Set<Long> carried) {
-        if (halt.siblings().stream().noneMatch(carried::contains)) {
+        List<Change> withdrawn = halt.changes().values().stream()
+                .filter(change -> !carried.contains(change.id()))
+                .toList();
+        if (!new Siblings(board).existFor(withdrawn)) {
             return false;
         }
         Holds holds = new Holds(board.staged(), board.halts.values(), rules);

@@ -151,7 +151,7 @@ public final class Planner {
                 old.isTolerated() && old.hasFailed(Cause.REFUSED)
                         ? unseated(old)
                         : failed(old, Cause.REFUSED, old.sent());
-            case FREE_CALLED -> accepted(old, Cause.REFUSED).at(Stage.FREE, List.of());
+            case FREE_CALLED -> failedFreely(old, Cause.REFUSED);
             case WAITING, ADMITTED, APPLIED, SUMMONED, ARRIVED, FREE -> old;
         });
     }
@@ -179,7 +179,7 @@ public final class Planner {
             }
             case PROBED ->
                 old.isTolerated() || old.hasFailed(Cause.LATE) ? unseated(old) : old.interrupted(board.lastWave);
-            case FREE_CALLED -> accepted(old, Cause.LATE).at(Stage.FREE, List.of());
+            case FREE_CALLED -> failedFreely(old, Cause.LATE);
             case WAITING, ADMITTED, ARRIVED, FREE -> old;
         });
     }
@@ -264,6 +264,15 @@ public final class Planner {
         return carrier.waiting().failed(new Failure(cause, Weight.ACCEPTED, carrier.tried(), board.lastWave));
     }
 
+    /** A failure on the way back keeps the withdrawn changes, which may be its cause. */
+    private Carrier failedFreely(Carrier carrier, Cause cause) {
+        Failure earlier = carrier.failure();
+        return (earlier == null || carrier.withdrawn().isEmpty()
+                        ? accepted(carrier, cause)
+                        : carrier.failed(earlier.weighing(Weight.ACCEPTED)))
+                .at(Stage.FREE, List.of());
+    }
+
     /** Returns the carrier of the changes that have come since the call; null for none. */
     private @Nullable Carrier passed(Carrier carrier) {
         onPass.accept(carrier);
@@ -324,12 +333,14 @@ public final class Planner {
         countFailures();
         halts.judge();
         settle();
+        Set<String> undecided = halts.judgeWithdrawn(batches);
+        settle();
         batches.reuniteUntried();
         if (!board.proofs.cohorts().isEmpty()) {
             board.proofs.update(Map.of(), board.carriedKeys());
         }
         List<Carrier> staged = board.staged();
-        WaveChoice choice = new WaveChoice(staged, board.proofs.counts(), board.halts.values(), rules);
+        WaveChoice choice = new WaveChoice(staged, board.proofs.counts(), board.halts.values(), undecided, rules);
         for (Carrier carrier : staged) {
             Invitation invitation = choice.invitations.getOrDefault(carrier.path(), Invitation.NONE);
             if (invitation != carrier.invitation()) {
@@ -421,8 +432,7 @@ public final class Planner {
                                 old.error().isEmpty() ? "" : replacement,
                                 old.changes(),
                                 old.places(),
-                                old.targets(),
-                                old.siblings())));
+                                old.targets())));
         Map.copyOf(board.batches)
                 .forEach((number, old) -> board.batches.put(
                         number,

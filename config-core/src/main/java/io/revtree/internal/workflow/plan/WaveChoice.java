@@ -23,7 +23,7 @@ final class WaveChoice {
 
     /** Any removal may wipe the device of an addition, so removals go first among equals. */
     private static final Comparator<Carrier> LONGEST_WAIT = Comparator.comparingLong(Carrier::turn)
-            .thenComparingLong(carrier -> carrier.load().since())
+            .thenComparingLong(WaveChoice::oldestCommit)
             .thenComparing(Carrier::ring)
             .thenComparing(carrier ->
                     carrier.changes().isEmpty() || carrier.changes().get(0).kind() != Change.Kind.REMOVAL)
@@ -51,6 +51,7 @@ final class WaveChoice {
     long seats = WaveSizes.UNLIMITED;
 
     private final Holds holds;
+    private final Set<String> undecided;
 
     /** The places that the wave has left, for the keys that have more carriers than places. */
     private final Map<Long, Long> room = new HashMap<>();
@@ -58,8 +59,17 @@ final class WaveChoice {
     private final LastResult<List<Long>> limited = new LastResult<>(changes ->
             Change.sizedKeys(changes).stream().filter(room::containsKey).toList());
 
-    /** @param staged the carriers, of which none is a member or free */
-    WaveChoice(List<Carrier> staged, Map<Long, Long> proofs, Collection<Halt> halts, WaveRules rules) {
+    /**
+     * @param staged the carriers, of which none is a member or free
+     * @param undecided the places whose changes wait for a canary on its way back
+     */
+    WaveChoice(
+            List<Carrier> staged,
+            Map<Long, Long> proofs,
+            Collection<Halt> halts,
+            Set<String> undecided,
+            WaveRules rules) {
+        this.undecided = undecided;
         holds = new Holds(staged, halts, rules);
         measureRoom(staged, proofs, rules.sizes());
         List<Carrier> early = staged.stream().filter(Carrier::isOnTrial).toList();
@@ -111,6 +121,16 @@ final class WaveChoice {
         });
     }
 
+    private static long oldestCommit(Carrier carrier) {
+        long oldest = Long.MAX_VALUE;
+        for (Change change : carrier.changes()) {
+            oldest = Math.min(
+                    oldest,
+                    change.isInCommit() ? change.commit() : carrier.load().since());
+        }
+        return oldest;
+    }
+
     private static List<Change> untried(Carrier carrier) {
         Set<Long> failed = Change.ids(carrier.failedWith());
         return carrier.changes().stream()
@@ -149,7 +169,10 @@ final class WaveChoice {
 
     /** Two suspects may each want the change of the other, so a suspect waits only for one that is stuck. */
     private boolean isReady(Carrier carrier) {
-        if (!holds.allowsProbe(carrier) || holds.predecessor(carrier) != null) {
+        if (!holds.allowsProbe(carrier)
+                || holds.predecessor(carrier) != null
+                || (!undecided.isEmpty()
+                        && carrier.changes().stream().map(Change::place).anyMatch(undecided::contains))) {
             return false;
         }
         Carrier suspect = holds.suspect(carrier);

@@ -283,8 +283,7 @@ public final class StoredBoard {
                 row.getError(),
                 changes,
                 new LinkedHashSet<>(row.getPlacesList()),
-                new LinkedHashSet<>(row.getTargetsList()),
-                new LinkedHashSet<>(row.getSiblingsList()));
+                new LinkedHashSet<>(row.getTargetsList()));
     }
 
     private static HaltRow haltRow(String key, Halt halt) {
@@ -297,7 +296,6 @@ public final class StoredBoard {
                 .addAllChanges(rows(halt.changes().values()))
                 .addAllPlaces(halt.places())
                 .addAllTargets(halt.targets())
-                .addAllSiblings(halt.siblings())
                 .build();
     }
 

@@ -1,5 +1,7 @@
 package io.revtree.internal.workflow.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.revtree.internal.workflow.plan.Carrier.Invitation;
 import io.revtree.internal.workflow.plan.Carrier.Load;
@@ -137,7 +139,7 @@ final class ModelFleet {
     private void commit(Runnable edits, boolean restores) {
         previous = Map.copyOf(tree);
         edits.run();
-        commit++;
+        board.head = ++commit;
         oracle.committed(commit, previous);
         List<String> touched = all().stream()
                 .filter(host -> !wanted(host).equals(previous.getOrDefault(host, Map.of())))
@@ -215,6 +217,7 @@ final class ModelFleet {
             }
         }
         planner.settle();
+        board.halts.values().forEach(halt -> assertThat(board.batches.keySet()).containsAll(halt.batches()));
     }
 
     private boolean needsCall(String host) {

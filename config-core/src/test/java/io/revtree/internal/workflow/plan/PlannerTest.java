@@ -219,6 +219,18 @@ class PlannerTest {
     }
 
     @Test
+    void aPartialCorrectionIsNotTheCanaryOfTheRestOfAScript() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false);
+        for (String host : ALL) {
+            fleet.set(List.of(host), "a", HARMFUL + host);
+            fleet.wave();
+        }
+        List.of("h002", "h001", "h000").forEach(host -> fleet.set(List.of(host), "a", "1/"));
+        fleet.run();
+        assertThat(fleet.with(HARMFUL)).containsExactly("h003");
+    }
+
+    @Test
     void theCorrectionsOfAScriptAreOneBatch() {
         fleet.commit(() -> {
             fleet.edit(ALL, "a", "1/");
