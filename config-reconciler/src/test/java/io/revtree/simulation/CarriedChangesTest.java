@@ -118,12 +118,12 @@ class CarriedChangesTest {
     }
 
     /** Commits a VLAN of its own for each switch, with a deadline. A call cuts its switch off. */
-    private void runDeadlyScript() {
+    private void runDeadlyScript(int pauseSeconds) {
         fleet.duringCall = target -> fleet.dead.add(StagedFleet.name(target.path()));
         for (int i = 0; i < 5; i++) {
             int host = i;
             fleet.commitWithin(300, PUSH, edits -> edits.setField(path("s" + host), "vlan", 10 + host));
-            fleet.callsIn(8);
+            fleet.callsIn(pauseSeconds);
         }
         fleet.callsIn(120);
     }
@@ -131,7 +131,7 @@ class CarriedChangesTest {
     @Test
     void theRollbacksOfAScriptDoNotCutOffOneDeviceAfterAnother() throws InterruptedException {
         fleet.run(5, push -> push, () -> {
-            runDeadlyScript();
+            runDeadlyScript(8);
             assertThat(fleet.dead).containsExactly("s0");
             assertThat(fleet.rollouts().halted()).isNotNull();
 
@@ -183,9 +183,18 @@ class CarriedChangesTest {
     }
 
     @Test
+    void aScriptThatIgnoresItsRollbacksHaltsAtTheSecondLostDevice() throws InterruptedException {
+        fleet.run(5, push -> push, () -> {
+            runDeadlyScript(40);
+            assertThat(fleet.dead).containsExactly("s0", "s1");
+            assertThat(fleet.rollouts().halted()).isNotNull();
+        });
+    }
+
+    @Test
     void theRestOfAScriptGoesOnWhenItsCanaryIsBack() throws InterruptedException {
         fleet.run(5, push -> push, () -> {
-            runDeadlyScript();
+            runDeadlyScript(8);
             fleet.duringCall = target -> {};
             fleet.dead.clear();
 

@@ -219,13 +219,25 @@ record Halts(Board board, WaveRules rules) {
         List<Change> withdrawn = halt.changes().values().stream()
                 .filter(change -> !carried.contains(change.id()))
                 .toList();
-        if (!new Siblings(board).existFor(withdrawn)) {
+        if (!new Siblings(board).existFor(withdrawn) && !hasLostAnother(halt, withdrawn)) {
             return false;
         }
         Holds holds = new Holds(board.staged(), board.halts.values(), rules);
         return halt.targets().stream()
                 .map(board.carriers::get)
                 .anyMatch(carrier -> carrier != null && carrier.failure() != null && !holds.isHalted(carrier));
+    }
+
+    /** A slow script has no siblings, since each commit follows the rollback of the last. It shows by the device that it has cut off before. */
+    private boolean hasLostAnother(Halt halt, List<Change> withdrawn) {
+        Set<Long> origins = withdrawn.stream()
+                .filter(change -> change.kind() == Change.Kind.FIELD)
+                .map(Change::origin)
+                .collect(Collectors.toSet());
+        return board.carriers.values().stream()
+                .filter(carrier -> carrier.isFree() && !halt.targets().contains(carrier.path()))
+                .flatMap(carrier -> carrier.failedWith().stream())
+                .anyMatch(change -> origins.contains(change.origin()));
     }
 
     /** Ends the halts and trials whose changes are gone, and takes back the permissions that a halt or a suspect has overtaken. */

@@ -264,13 +264,19 @@ public final class Planner {
         return carrier.waiting().failed(new Failure(cause, Weight.ACCEPTED, carrier.tried(), board.lastWave));
     }
 
-    /** A failure on the way back keeps the withdrawn changes, which may be its cause. */
+    /** A failure on the way back keeps the changes of the earlier call, which may be its cause. */
     private Carrier failedFreely(Carrier carrier, Cause cause) {
         Failure earlier = carrier.failure();
-        return (earlier == null || carrier.withdrawn().isEmpty()
-                        ? accepted(carrier, cause)
-                        : carrier.failed(earlier.weighing(Weight.ACCEPTED)))
-                .at(Stage.FREE, List.of());
+        return carrier.at(Stage.FREE, List.of())
+                .with(Invitation.NONE)
+                .failed(
+                        earlier != null && !carrier.withdrawn().isEmpty()
+                                ? earlier.weighing(Weight.ACCEPTED)
+                                : new Failure(
+                                        cause,
+                                        Weight.ACCEPTED,
+                                        carrier.sent().isEmpty() ? carrier.failedWith() : carrier.sent(),
+                                        board.lastWave));
     }
 
     /** Returns the carrier of the changes that have come since the call; null for none. */
