@@ -17,7 +17,9 @@ public record Failure(Cause cause, Weight weight, List<Change> changes, long wav
         REFUSED,
         /** The time of the wave ended while the target was failing, drifted or silent. It may yet return. */
         LATE,
-        CHECK
+        CHECK,
+        /** The device has not recovered from a value that the tree has withdrawn. Such a halt holds its places only for that author. */
+        LOST
     }
 
     /** The consequence of a failure. */

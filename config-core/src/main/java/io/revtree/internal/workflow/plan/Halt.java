@@ -33,11 +33,22 @@ public record Halt(
         for (Change change : carrier.changes()) {
             hasChange |= changes.containsKey(change.id());
         }
+        if (cause == Failure.Cause.LOST) {
+            return !targets.contains(carrier.path()) && (hasChange || sharesOrigin(carrier));
+        }
         if (targets.contains(carrier.path())) {
             boolean isCorrected = !hasChange || (!isStop() && carrier.weighs(Failure.Weight.CORRECTED));
             return !isCorrected;
         }
         return hasChange || Change.own(carrier.changes()).stream().anyMatch(change -> places.contains(change.place()));
+    }
+
+    private boolean sharesOrigin(Carrier carrier) {
+        return Change.own(carrier.changes()).stream()
+                .filter(change -> places.contains(change.place()))
+                .anyMatch(change -> changes.values().stream()
+                        .anyMatch(lost ->
+                                lost.author() == change.author() && lost.place().equals(change.place())));
     }
 
     /** Returns the numbers of the roll-outs that are halted by it, in ascending order. */

@@ -7,7 +7,6 @@ import io.revtree.internal.workflow.plan.Failure.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,52 +145,13 @@ record Halts(Board board, WaveRules rules) {
         board.isChosen = false;
     }
 
-    /**
-     * Halts the siblings of the withdrawn changes whose devices do not come back, and forgets those without siblings. The reverts of a script
-     * would otherwise end one soak after another, and no check would ever run.
-     *
-     * @return the places in which the next wave must wait, because a device is still on its way back
-     */
-    Set<String> judgeWithdrawn(Batches batches) {
-        List<Carrier> unjudged = board.carriers.values().stream()
-                .filter(carrier -> !carrier.withdrawn().isEmpty())
-                .toList();
-        if (unjudged.isEmpty()) {
-            return Set.of();
-        }
-        Siblings siblings = new Siblings(board);
-        List<Carrier> lost = new ArrayList<>();
-        Set<String> undecided = new HashSet<>();
-        for (Carrier carrier : unjudged) {
-            if (!siblings.existFor(carrier.withdrawn())) {
-                board.put(carrier.withoutWithdrawn());
-            } else if (carrier.isAbsent() || carrier.isTolerated()) {
-                board.put(carrier.withoutWithdrawn());
-                lost.add(carrier);
-            } else if (carrier.isFree() && carrier.load().unit().isEmpty()) { // a move may itself need a wave
-                undecided.addAll(places(carrier.withdrawn()));
-            }
-        }
-        if (!lost.isEmpty()) {
-            long batch = batches.next();
-            add(
-                    lost.stream()
-                            .map(carrier -> carrier.withdrawn().stream()
-                                    .map(change -> change.inBatch(batch))
-                                    .toList()),
-                    lost.stream().map(Carrier::path),
-                    Cause.LATE,
-                    "a target has not recovered from a withdrawn value, and others of its kind are waiting",
-                    "");
-        }
-        return undecided;
-    }
-
     /** The failures of one wave in one place share a halt. Two halts would each hold the correction of the other. */
     private @Nullable Halt ofThisWave(Set<String> places) {
         return board.halts.values().stream()
-                .filter(halt ->
-                        !halt.isStop() && halt.wave() == board.lastWave && !Collections.disjoint(halt.places(), places))
+                .filter(halt -> !halt.isStop()
+                        && halt.cause() != Cause.LOST
+                        && halt.wave() == board.lastWave
+                        && !Collections.disjoint(halt.places(), places))
                 .findFirst()
                 .orElse(null);
     }
@@ -211,41 +171,18 @@ record Halts(Board board, WaveRules rules) {
                 .anyMatch(change -> places.contains(change.place()));
     }
 
-    /**
-     * Returns whether the siblings of a withdrawn value still wait for its target. The rollbacks of a script would otherwise cut off one device
-     * after another. A target that is itself held does not count, or two halts could wait for each other.
-     */
-    private boolean awaitsRecovery(Halt halt, Set<Long> carried) {
-        List<Change> withdrawn = halt.changes().values().stream()
-                .filter(change -> !carried.contains(change.id()))
-                .toList();
-        if (!new Siblings(board).existFor(withdrawn) && !hasLostAnother(halt, withdrawn)) {
-            return false;
-        }
-        Holds holds = new Holds(board.staged(), board.halts.values(), rules);
-        return halt.targets().stream()
-                .map(board.carriers::get)
-                .anyMatch(carrier -> carrier != null && carrier.failure() != null && !holds.isHalted(carrier));
-    }
-
-    /** A slow script has no siblings, since each commit follows the rollback of the last. It shows by the device that it has cut off before. */
-    private boolean hasLostAnother(Halt halt, List<Change> withdrawn) {
-        Set<Long> origins = withdrawn.stream()
-                .filter(change -> change.kind() == Change.Kind.FIELD)
-                .map(Change::origin)
-                .collect(Collectors.toSet());
-        return board.carriers.values().stream()
-                .filter(carrier -> carrier.isFree() && !halt.targets().contains(carrier.path()))
-                .flatMap(carrier -> carrier.failedWith().stream())
-                .anyMatch(change -> origins.contains(change.origin()));
-    }
-
     /** Ends the halts and trials whose changes are gone, and takes back the permissions that a halt or a suspect has overtaken. */
     void review() {
         Set<Long> carried = board.carriedKeys();
-        end(halt -> halt.isStop()
-                ? !isInUse(halt.places())
-                : !carried.containsAll(halt.changes().keySet()) && !awaitsRecovery(halt, carried));
+        end(halt -> halt.isStop() && !isInUse(halt.places()));
+        for (Halt halt : List.copyOf(board.halts.values())) {
+            List<Change> withdrawn = halt.changes().values().stream()
+                    .filter(change -> halt.cause() == Cause.LOST || !carried.contains(change.id()))
+                    .toList();
+            if (!halt.isStop() && !withdrawn.isEmpty()) {
+                new Withdrawals(board, rules).narrow(halt, withdrawn);
+            }
+        }
         List<Carrier> staged = board.staged();
         Holds holds = new Holds(staged, board.halts.values(), rules);
         for (Carrier carrier : staged) {

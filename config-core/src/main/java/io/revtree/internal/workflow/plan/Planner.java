@@ -339,7 +339,11 @@ public final class Planner {
         countFailures();
         halts.judge();
         settle();
-        Set<String> undecided = halts.judgeWithdrawn(batches);
+        List<Carrier> interrupted = board.carriers.values().stream()
+                .filter(carrier -> !carrier.withdrawn().isEmpty())
+                .toList();
+        Set<String> undecided =
+                interrupted.isEmpty() ? Set.of() : new Withdrawals(board, rules).judge(interrupted, batches);
         settle();
         batches.reuniteUntried();
         if (!board.proofs.cohorts().isEmpty()) {
@@ -411,7 +415,10 @@ public final class Planner {
     /** Lets all changes begin anew with a first wave, since the calls so far prove nothing. Halts stay. */
     public void restart() {
         board.proofs.retract(path -> true);
-        board.staged().forEach(carrier -> board.put(carrier.interrupted(board.lastWave)));
+        for (Carrier carrier : List.copyOf(board.carriers.values())) {
+            board.put(carrier.interrupted(board.lastWave));
+            wants(carrier.path(), carrier.load(), false); // frees the way back again
+        }
         board.isChosen = false;
     }
 

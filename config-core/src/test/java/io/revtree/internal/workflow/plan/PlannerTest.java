@@ -297,6 +297,35 @@ class PlannerTest {
     }
 
     @Test
+    void aSharedValueWaitsUntilItsOverriddenCanaryIsBack() {
+        fleet.set(ALL, "a", "1");
+        fleet.open();
+        fleet.switchOff(CANARY);
+        fleet.set(CANARY, "a", "0");
+        assertThat(fleet.run()).isEmpty();
+        fleet.switchOn(CANARY);
+        assertThat(fleet.run()).containsExactly(1, 1, 17);
+    }
+
+    @Test
+    void aLostCanaryHoldsOnlyTheScriptOfItsAuthor() {
+        fleet.script(hosts(0, 3), "a", DEADLY);
+        fleet.run();
+        fleet.set(CANARY, "a", "0");
+        fleet.set(hosts(3, 20), "a", "1");
+        fleet.run();
+        assertThat(fleet.behind()).isEqualTo(hosts(1, 3));
+    }
+
+    @Test
+    void aRestartEndsTheFreedomOfTargets() {
+        fleet.set(ALL, "a", "1");
+        ALL.forEach(fleet.planner::free);
+        fleet.planner.restart();
+        assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
     void absentHostsHoldNothingAndReturnThroughTheSizes() {
         fleet.switchOff(hosts(0, 19));
         fleet.set(ALL, "a", "1");
