@@ -130,12 +130,7 @@ class EarlierCommandLineTest {
     @ValueSource(strings = "0.4")
     void itsServerWorksForTheAgentAndTheCommandsOfThisBuild(String version) throws Exception {
         CommandLineRun revtree = createTreeForAgents();
-        Process server = start(
-                version,
-                "serve",
-                "--listen=0",
-                "--store=rocksdb:" + revtree.store(),
-                "--tokens=" + folder.resolve("tokens"));
+        Process server = serve(version, revtree);
         try {
             String url = "http://" + URI.create(server.inputReader().readLine()).getAuthority();
             try (RunningCommand agent = revtree.start(agent(url))) {
@@ -145,6 +140,52 @@ class EarlierCommandLineTest {
         } finally {
             server.destroyForcibly().waitFor();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "0.4")
+    void thisBuildShowsAndSteersTheWavesOfItsServer(String version) throws Exception {
+        CommandLineRun revtree = createTreeForAgents();
+        assertThat(start(
+                                version,
+                                "reconcile",
+                                "web",
+                                "/devices/*",
+                                "--agents",
+                                "--waves=1,100%",
+                                "--store=rocksdb:" + revtree.store())
+                        .waitFor())
+                .isZero();
+        Process server = serve(version, revtree);
+        try {
+            String url = "http://" + URI.create(server.inputReader().readLine()).getAuthority();
+            try (RunningCommand agent = revtree.start(agent(url))) {
+                agent.awaitPrinted("applied");
+            }
+            assertThat(revtree.run(through(url, "set", "/devices/a", "vlan=6")).code())
+                    .isZero();
+            assertThat(revtree.run(through(url, "rollout", "web", "stop")).code())
+                    .isZero();
+            assertThat(revtree.run(through(url, "status", "web", "--pending")).out())
+                    .contains("wave 1", "halted", "/devices/a: due")
+                    .doesNotContain(" of ,");
+            assertThat(revtree.run(through(url, "retry", "web", "--all")).code())
+                    .isZero();
+            assertThat(revtree.run(through(url, "retry", "web", "/devices/a", "--give-up"))
+                            .err())
+                    .contains("give_up");
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    private Process serve(String version, CommandLineRun revtree) throws IOException {
+        return start(
+                version,
+                "serve",
+                "--listen=0",
+                "--store=rocksdb:" + revtree.store(),
+                "--tokens=" + folder.resolve("tokens"));
     }
 
     private CommandLineRun createTreeForAgents() throws IOException {
