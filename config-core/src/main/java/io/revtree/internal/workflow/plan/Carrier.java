@@ -153,6 +153,17 @@ public record Carrier(
         return isOnTrial() ? sent : stage == Stage.ADMITTED ? changes() : failedWith();
     }
 
+    /** Returns the changes that its pass proves. A further change may be an override that hides those with which it has failed. */
+    List<Change> proved() {
+        if (failure == null) {
+            return sent;
+        }
+        Set<Long> failed = Change.ids(failure.changes());
+        List<Change> further =
+                sent.stream().filter(change -> !failed.contains(change.id())).toList();
+        return further.isEmpty() ? sent : further;
+    }
+
     boolean carriesAll(List<Change> some) {
         return some.equals(changes()) || Change.ids(changes()).containsAll(Change.ids(some));
     }

@@ -401,7 +401,7 @@ public final class Planner {
                             || board.halts.values().stream()
                                     .noneMatch(halt ->
                                             !halt.isStop() && halt.targets().contains(member.path())))
-                    .forEach(member -> proved.put(member.path(), member.sent()));
+                    .forEach(member -> proved.put(member.path(), member.proved()));
             batches.tally(applied, true);
             applied.forEach(member -> board.put(member.path(), passed(member)));
             board.proofs.update(proved, board.carriedKeys());

@@ -194,13 +194,18 @@ final class WaveChoice {
                         : carrier.presence() == Presence.PRESENT && !carrier.isTolerated());
     }
 
-    /** Suspects go first, in waves of their own, and of these the ones that wait for no other, or only for a group of another. */
+    /**
+     * Suspects and the canaries of withdrawn values go first, in waves of their own, and of these the ones that wait for no other, or only for a
+     * group of another.
+     */
     private List<Unit> candidates(List<Unit> ready) {
         List<Unit> all = ready.stream()
                 .filter(unit -> unit.all(this::isAwaitable) && fits(limitedKeys(unit, Carrier::changes)))
                 .toList();
-        List<Unit> suspects =
-                all.stream().filter(unit -> unit.any(Carrier::isSuspect)).toList();
+        List<Unit> suspects = all.stream()
+                .filter(unit -> unit.any(
+                        carrier -> carrier.isSuspect() || !carrier.withdrawn().isEmpty()))
+                .toList();
         List<Unit> first = suspects.stream()
                 .filter(unit -> unit.all(carrier -> holds.suspect(carrier) == null))
                 .toList();

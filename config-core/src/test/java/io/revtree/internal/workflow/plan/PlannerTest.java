@@ -219,6 +219,26 @@ class PlannerTest {
     }
 
     @Test
+    void aCanaryThatPassesWithAnOverrideDoesNotProveItsFailedValue() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false);
+        fleet.set(ALL, "a", "1");
+        fleet.open();
+        fleet.set(CANARY, "b", "overrides a");
+        fleet.planner.closeWave("ill");
+        fleet.retry(CANARY);
+        assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
+    void aScriptWaitsForTheRemovalOfItsCanary() {
+        fleet.script(ALL, "a", "1");
+        fleet.commit(() -> fleet.tree.remove("h000"));
+        assertThat(fleet.wave()).isEqualTo(CANARY);
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+    }
+
+    @Test
     void aPartialCorrectionIsNotTheCanaryOfTheRestOfAScript() {
         fleet = new ModelFleet(20, 1, "1,100%", 0, false);
         for (String host : ALL) {
