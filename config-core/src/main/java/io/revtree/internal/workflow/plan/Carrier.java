@@ -142,6 +142,14 @@ public record Carrier(
                 .toList();
     }
 
+    /** Returns whether it carries nothing in the place of a withdrawn value, so that the sizes would let a sibling go beside it. */
+    boolean hasLeftItsSiblings() {
+        return failure != null
+                && withdrawn().stream()
+                        .anyMatch(gone -> changes().stream()
+                                .noneMatch(change -> change.place().equals(gone.place())));
+    }
+
     Carrier withoutWithdrawn() {
         return failure == null
                 ? this

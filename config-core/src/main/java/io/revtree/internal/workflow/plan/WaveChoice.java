@@ -195,16 +195,15 @@ final class WaveChoice {
     }
 
     /**
-     * Suspects and the canaries of withdrawn values go first, in waves of their own, and of these the ones that wait for no other, or only for a
-     * group of another.
+     * Suspects and the canaries that have left their siblings go first, in waves of their own, and of these the ones that wait for no other, or
+     * only for a group of another.
      */
     private List<Unit> candidates(List<Unit> ready) {
         List<Unit> all = ready.stream()
                 .filter(unit -> unit.all(this::isAwaitable) && fits(limitedKeys(unit, Carrier::changes)))
                 .toList();
         List<Unit> suspects = all.stream()
-                .filter(unit -> unit.any(
-                        carrier -> carrier.isSuspect() || !carrier.withdrawn().isEmpty()))
+                .filter(unit -> unit.any(carrier -> carrier.isSuspect() || carrier.hasLeftItsSiblings()))
                 .toList();
         List<Unit> first = suspects.stream()
                 .filter(unit -> unit.all(carrier -> holds.suspect(carrier) == null))

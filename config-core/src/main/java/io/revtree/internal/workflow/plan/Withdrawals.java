@@ -108,7 +108,8 @@ final class Withdrawals {
         if (unrecovered.isEmpty() || !(haveSiblings(own) || hasLostAnother(halt, own))) {
             board.halts.remove(halt.number());
             board.isChosen = false;
-        } else if (halt.cause() != Cause.LOST) {
+        } else if (halt.cause() != Cause.LOST
+                || unrecovered.size() < halt.targets().size()) {
             put(halt.number(), halt.error(), own, unrecovered);
         }
     }

@@ -239,6 +239,19 @@ class PlannerTest {
     }
 
     @Test
+    void aScriptThatRunsInEveryWaveStarvesNoOtherChange() {
+        for (int run = 0; run < 8; run++) {
+            for (String host : hosts(0, 3)) {
+                fleet.set(List.of(host), "a", run + "/");
+            }
+            fleet.close();
+            fleet.open();
+            fleet.set(hosts(3, 20), "b", "1");
+        }
+        assertThat(fleet.behind()).isSubsetOf(hosts(0, 3));
+    }
+
+    @Test
     void aPartialCorrectionIsNotTheCanaryOfTheRestOfAScript() {
         fleet = new ModelFleet(20, 1, "1,100%", 0, false);
         for (String host : ALL) {
@@ -335,6 +348,18 @@ class PlannerTest {
         fleet.set(hosts(3, 20), "a", "1");
         fleet.run();
         assertThat(fleet.behind()).isEqualTo(hosts(1, 3));
+    }
+
+    @Test
+    void aTargetThatHasRecoveredLeavesItsHalt() {
+        fleet = new ModelFleet(20, 1, "2,100%", 0, false);
+        fleet.set(ALL, "a", "1/");
+        fleet.open();
+        fleet.planner.closeWave("ill");
+        fleet.switchOff(hosts(0, 2));
+        fleet.set(hosts(0, 2), "a", "0");
+        fleet.switchOn(CANARY);
+        assertThat(fleet.board.halts.values()).flatMap(Halt::targets).containsExactly("h001");
     }
 
     @Test
