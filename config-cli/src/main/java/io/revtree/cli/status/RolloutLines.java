@@ -88,7 +88,8 @@ record RolloutLines(Rollouts rollouts, Output out) {
 
     private void printHolds() {
         if (rollouts.queued() > 0) {
-            out.line("  " + Text.count(rollouts.queued(), "target waits", "targets wait") + " for the next roll-out");
+            out.line("  " + Text.count(rollouts.queued(), "target waits", "targets wait")
+                    + " for the next roll-out; status --pending says why");
         }
         if (rollouts.windowOpens() != null) {
             out.line("  the window opens " + out.style().moment(rollouts.windowOpens()));

@@ -85,7 +85,7 @@ public final class Board {
         LastResult.forEachRun(applied, Carrier::sent, (sent, count) -> keys.addAll(Change.keys(sent)));
         Stream<String> sound = proofs.targetsWith(keys).filter(path -> {
             Carrier carrier = carriers.get(path);
-            return carrier == null || !(carrier.isTouched() || carrier.isAbsent());
+            return carrier == null || !(carrier.isTouched() || carrier.isAbsent() || carrier.isRemoved());
         });
         return Stream.concat(applied.stream().map(Carrier::path), sound)
                 .sorted()

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,15 +162,34 @@ public record Carrier(
         return isOnTrial() ? sent : stage == Stage.ADMITTED ? changes() : failedWith();
     }
 
-    /** Returns the changes that its pass proves. A further change may be an override that hides those with which it has failed. */
+    /**
+     * Returns the changes that its pass proves. A further change may be an override that hides those with which it has failed. One in another
+     * place may hide their corrections too.
+     */
     List<Change> proved() {
         if (failure == null) {
             return sent;
         }
-        Set<Long> failed = Change.ids(failure.changes());
-        List<Change> further =
-                sent.stream().filter(change -> !failed.contains(change.id())).toList();
-        return further.isEmpty() ? sent : further;
+        Set<String> failedPlaces = failure.changes().stream().map(Change::place).collect(Collectors.toSet());
+        List<Change> further = notFailed(sent);
+        List<Change> elsewhere = further.stream()
+                .filter(change -> !failedPlaces.contains(change.place()))
+                .toList();
+        return !elsewhere.isEmpty() ? elsewhere : further.isEmpty() ? sent : further;
+    }
+
+    /** Returns the changes that it carries, and has not failed with. */
+    List<Change> untried() {
+        return notFailed(changes());
+    }
+
+    private List<Change> notFailed(List<Change> some) {
+        Set<Long> failed = Change.ids(failedWith());
+        return some.stream().filter(change -> !failed.contains(change.id())).toList();
+    }
+
+    boolean isRemoved() {
+        return !changes().isEmpty() && changes().get(0).kind() == Change.Kind.REMOVAL;
     }
 
     boolean carriesAll(List<Change> some) {

@@ -92,11 +92,18 @@ record Halts(Board board, WaveRules rules) {
         return Change.own(changes).stream().map(Change::place).collect(Collectors.toSet());
     }
 
-    /** Begins a halt for failed carriers, which become suspects. */
+    /** Begins a halt for failed carriers, which become suspects. A rescue that was quicker than the verdict counts like a later one. */
     void begin(List<Carrier> failed, Cause cause, String reason, String error) {
+        Set<Long> commitsOfSound = board.carriers.values().stream()
+                .filter(carrier -> carrier.failure() == null)
+                .flatMap(carrier -> carrier.changes().stream())
+                .map(Change::commit)
+                .collect(Collectors.toSet());
         for (Carrier carrier : failed) {
+            boolean isCorrected = !carrier.carriesAll(carrier.failedWith())
+                    || carrier.untried().stream().anyMatch(change -> !commitsOfSound.contains(change.commit()));
             board.put(carrier.failed(Objects.requireNonNull(carrier.failure())
-                    .weighing(carrier.carriesAll(carrier.failedWith()) ? Weight.SUSPECT : Weight.CORRECTED)));
+                    .weighing(isCorrected ? Weight.CORRECTED : Weight.SUSPECT)));
         }
         add(failed.stream().map(Carrier::failedWith), failed.stream().map(Carrier::path), cause, reason, error);
     }

@@ -25,8 +25,7 @@ final class WaveChoice {
     private static final Comparator<Carrier> LONGEST_WAIT = Comparator.comparingLong(Carrier::turn)
             .thenComparingLong(WaveChoice::oldestCommit)
             .thenComparing(Carrier::ring)
-            .thenComparing(carrier ->
-                    carrier.changes().isEmpty() || carrier.changes().get(0).kind() != Change.Kind.REMOVAL)
+            .thenComparing(carrier -> !carrier.isRemoved())
             .thenComparing(Carrier::path);
 
     /** One target, or those that moves connect. */
@@ -103,7 +102,7 @@ final class WaveChoice {
         Map<Long, Long> waiting = new HashMap<>();
         LastResult.forEachRun(
                 staged,
-                carrier -> carrier.weighs(Failure.Weight.ACCEPTED) ? untried(carrier) : carrier.changes(),
+                carrier -> carrier.weighs(Failure.Weight.ACCEPTED) ? carrier.untried() : carrier.changes(),
                 (changes, count) -> Change.sizedKeys(changes).forEach(key -> waiting.merge(key, count, Long::sum)));
         // A device keeps the change of its running call, even if the tree has taken it away.
         for (Carrier carrier : staged) {
@@ -129,13 +128,6 @@ final class WaveChoice {
                     change.isInCommit() ? change.commit() : carrier.load().since());
         }
         return oldest;
-    }
-
-    private static List<Change> untried(Carrier carrier) {
-        Set<Long> failed = Change.ids(carrier.failedWith());
-        return carrier.changes().stream()
-                .filter(change -> !failed.contains(change.id()))
-                .toList();
     }
 
     /** Returns the units that only the sizes may hold, the longest waiting first. */
@@ -228,12 +220,12 @@ final class WaveChoice {
     /** Nobody knows which absent target answers first, so all are invited, and the seats limit their calls. */
     private void invite(List<Unit> units) {
         List<Unit> invited = units.stream()
-                .filter(unit -> fits(limitedKeys(unit, WaveChoice::untried)))
+                .filter(unit -> fits(limitedKeys(unit, Carrier::untried)))
                 .toList();
         boolean mixesRings = invited.stream().map(Unit::ring).distinct().count() > 1;
         seats = mixesRings ? 1 : seats;
         for (Unit unit : invited) {
-            List<Long> keys = limitedKeys(unit, WaveChoice::untried);
+            List<Long> keys = limitedKeys(unit, Carrier::untried);
             keys.forEach(key -> seats = Math.min(seats, room.getOrDefault(key, seats)));
             Invitation invitation = keys.isEmpty() && !mixesRings ? Invitation.OPEN : Invitation.SCARCE;
             // Without an invitation, the end of a running call leads to a new choice, which can use its place.

@@ -230,6 +230,37 @@ class PlannerTest {
     }
 
     @Test
+    void aCorrectionThatComesWithAnOverrideGetsAnotherCanary() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false);
+        fleet.set(ALL, "a", HARMFUL);
+        fleet.run();
+        fleet.commit(() -> {
+            fleet.edit(ALL, "a", "1");
+            fleet.edit(CANARY, "b", "overrides a");
+        });
+        assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
+    void aRescueDuringTheSoakReachesTheCanaryAlone() {
+        fleet.set(ALL, "a", "1");
+        fleet.open();
+        fleet.set(CANARY, "b", "overrides a");
+        fleet.planner.closeWave("ill");
+        fleet.run();
+        assertThat(fleet.behind()).isEqualTo(hosts(1, 20));
+    }
+
+    @Test
+    void theCheckGetsNoPassedTargetThatWaitsForItsRemoval() {
+        fleet.set(ALL, "a", "1");
+        fleet.wave();
+        fleet.open();
+        fleet.commit(() -> fleet.tree.remove("h000"));
+        assertThat(fleet.board.toCheck()).containsExactly("h001");
+    }
+
+    @Test
     void aScriptWaitsForTheRemovalOfItsCanary() {
         fleet.script(ALL, "a", "1");
         fleet.commit(() -> fleet.tree.remove("h000"));
