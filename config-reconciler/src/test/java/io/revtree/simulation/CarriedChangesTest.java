@@ -12,6 +12,7 @@ import io.revtree.ConfigTransaction;
 import io.revtree.Keyring;
 import io.revtree.campus.Port;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.WaveCheck;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.Rollout;
 import java.nio.file.Path;
@@ -179,6 +180,30 @@ class CarriedChangesTest {
 
             fleet.reconcilers().retryAll(PUSH);
             assertThat(fleet.callsIn(2)).isEqualTo("s1");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aValueThatIsRevertedInItsSoakAndCommittedAgainWaitsForItsLostCanary(boolean seemsAbsent)
+            throws InterruptedException {
+        WaveCheck ping = targets -> assertThat(targets).noneMatch(path -> fleet.off.contains(StagedFleet.name(path)));
+        fleet.run(3, push -> push.check(ping), () -> {
+            Set<String> cutOff = seemsAbsent ? fleet.off : fleet.dead;
+            fleet.setMtu(90);
+            assertThat(fleet.callsIn(2)).isEqualTo("s0");
+            cutOff.add("s0");
+            fleet.setMtu(1500);
+            fleet.callsIn(20);
+            assertThat(fleet.rollouts().halted()).isNull();
+            fleet.setMtu(90);
+            fleet.callsIn(90);
+            assertThat(fleet.reached(90)).containsExactly("s0");
+            assertThat(fleet.rollouts().halted()).isNotNull();
+            cutOff.clear();
+            fleet.reconcilers().retryAll(PUSH);
+            fleet.callsIn(90);
+            assertThat(fleet.reached(90)).containsExactly("s0", "s1", "s2");
         });
     }
 

@@ -139,7 +139,7 @@ public record Carrier(
         }
         Set<Long> carried = Change.ids(changes());
         return failedWith().stream()
-                .filter(change -> !carried.contains(change.id()))
+                .filter(change -> !carried.contains(change.id()) && !change.isBare())
                 .toList();
     }
 
@@ -151,10 +151,13 @@ public record Carrier(
                                 .noneMatch(change -> change.place().equals(gone.place())));
     }
 
-    Carrier withoutWithdrawn() {
-        return failure == null
-                ? this
-                : failed(new Failure(failure.cause(), failure.weight(), unresolved(), failure.wave()));
+    /** Keeps only the values of the withdrawn changes. They then have no siblings, but make it a suspect if they are committed again. */
+    Carrier withWithdrawnBare() {
+        Set<Long> gone = Change.ids(withdrawn());
+        List<Change> kept = failedWith().stream()
+                .map(change -> gone.contains(change.id()) ? change.bare() : change)
+                .toList();
+        return failure == null ? this : failed(new Failure(failure.cause(), failure.weight(), kept, failure.wave()));
     }
 
     /** Returns the changes with which it takes part in a wave, or has last failed. */

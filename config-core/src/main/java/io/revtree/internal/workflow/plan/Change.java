@@ -13,13 +13,15 @@ import java.util.Set;
  * @param id the hash of its place and its value
  * @param place the path of a field without keys and positions, the container of a node that is read, or the name of its kind
  * @param subject its name for operators: the path of the node that is read, or else the place
- * @param commit the sequence of the commit that made it; 0 if that is unknown
+ * @param commit the sequence of the commit that made it; 0 if that is unknown, and negative for a {@linkplain #bare bare} value
  * @param author the hash of that commit's author
  * @param batch the number of its {@link Batch}; 0 until a change of its place enters a wave
  * @param isRestored whether a deadline's rollback has brought back a value that the target had passed
  */
 public record Change(
         long id, Kind kind, String place, String subject, long commit, int author, long batch, boolean isRestored) {
+
+    private static final long NO_COMMIT = -1;
 
     /** The origin of a change. */
     public enum Kind {
@@ -57,6 +59,15 @@ public record Change(
 
     public Change inBatch(long number) {
         return new Change(id, kind, place, subject, commit, author, number, isRestored);
+    }
+
+    /** Returns the value alone, which belongs to no commit, author or batch. */
+    Change bare() {
+        return madeBy(NO_COMMIT, 0, false).inBatch(0);
+    }
+
+    boolean isBare() {
+        return commit == NO_COMMIT;
     }
 
     public boolean isOfTarget() {

@@ -66,8 +66,9 @@ public final class Planner {
                     (isMended || !next.carriesAll(next.failedWith()) ? corrected(next) : next).with(Invitation.NONE);
             board.put(
                     switch (old.stage()) {
-                        case ADMITTED, FREE -> changed.waiting();
-                        case FREE_CALLED -> changed.at(Stage.PROBED, old.sent());
+                        case ADMITTED -> changed.waiting();
+                        case FREE -> suspectedAgain(old, changed).waiting();
+                        case FREE_CALLED -> suspectedAgain(old, changed).at(Stage.PROBED, old.sent());
                         case WAITING, CALLED, APPLIED, SUMMONED, PROBED, ARRIVED -> changed;
                     });
         }
@@ -77,6 +78,14 @@ public final class Planner {
     private static Carrier corrected(Carrier carrier) {
         Failure failure = carrier.failure();
         return failure == null || failure.holdsNothing() ? carrier : carrier.failed(failure.weighing(Weight.CORRECTED));
+    }
+
+    /** A device that has not come back from a value is its suspect again if the tree brings that value back. */
+    private static Carrier suspectedAgain(Carrier old, Carrier next) {
+        Failure failure = next.failure();
+        return failure == null || old.carriesAll(next.unresolved())
+                ? next
+                : next.failed(failure.weighing(Weight.SUSPECT));
     }
 
     /** A free carrier keeps no batch alive, so it must name none. */
@@ -427,7 +436,7 @@ public final class Planner {
         List.copyOf(board.carriers.values())
                 .forEach(carrier -> board.put(carrier.mapped(
                         changes -> changes.stream()
-                                .map(change -> change.madeBy(0, change.author(), false))
+                                .map(change -> change.isBare() ? change : change.madeBy(0, change.author(), false))
                                 .toList(),
                         0)));
     }

@@ -61,7 +61,7 @@ final class Withdrawals {
     }
 
     /**
-     * Judges the trials that a withdrawal has ended. A device that does not come back halts the siblings; without siblings, it is forgotten.
+     * Judges the trials that a withdrawal has ended. A device that does not come back halts the siblings; without any, it holds nothing.
      *
      * @return the places in which the next wave must wait, because a device is still on its way back
      */
@@ -70,7 +70,7 @@ final class Withdrawals {
         Set<String> undecided = new HashSet<>();
         for (Carrier carrier : interrupted) {
             if (!haveSiblings(carrier.withdrawn())) {
-                board.put(carrier.withoutWithdrawn());
+                board.put(carrier.withWithdrawnBare());
             } else if (carrier.isAbsent() || carrier.isTolerated()) {
                 board.put(carrier.failed(
                         new Failure(Cause.LOST, Weight.CORRECTED, carrier.failedWith(), board.lastWave)));

@@ -21,9 +21,6 @@ final class DeviceOracle {
     private final Set<Integer> ringsOfWave = new HashSet<>();
     private final Map<String, Set<String>> harmedInWave = new HashMap<>();
 
-    /** The hosts and values whose trials the tree has ended before a verdict. If such a value returns, it may meet another canary. */
-    private final Set<List<String>> unjudged = new HashSet<>();
-
     DeviceOracle(
             Map<String, Map<String, String>> tree,
             Map<String, Map<String, String>> devices,
@@ -37,12 +34,6 @@ final class DeviceOracle {
 
     /** Notes a commit. Its values for single hosts are one bad change, unless a good one in the same field can be their canary. */
     void committed(long commit, Map<String, Map<String, String>> previous) {
-        previous.forEach((host, node) -> node.forEach((field, value) -> {
-            if (harmedInWave.getOrDefault(field + value, Set.of()).contains(host)
-                    && !value.equals(tree.getOrDefault(host, Map.of()).get(field))) {
-                unjudged.add(List.of(host, value));
-            }
-        }));
         Map<String, List<String>> changed = new HashMap<>();
         tree.forEach((host, node) -> node.forEach((field, value) -> {
             if (!value.equals(previous.getOrDefault(host, Map.of()).get(field))) {
@@ -86,7 +77,6 @@ final class DeviceOracle {
         require(inWave.size() <= 1 + tolerance, () -> inWave + " get " + value + " in one wave");
         // A host from which alone the tree has taken the value only waits for its correction.
         List<String> others = devices.keySet().stream()
-                .filter(other -> !unjudged.contains(List.of(other, value)))
                 .filter(other -> value.equals(
                                 devices.getOrDefault(other, Map.of()).get(field))
                         && value.equals(tree.getOrDefault(other, Map.of()).get(field)))

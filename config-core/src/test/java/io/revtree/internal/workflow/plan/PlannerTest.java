@@ -393,6 +393,19 @@ class PlannerTest {
         assertThat(fleet.board.halts.values()).flatMap(Halt::targets).containsExactly("h001");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1"})
+    void aValueThatIsWithdrawnInItsSoakAndCommittedAgainWaitsForItsCanary(String meanwhile) {
+        fleet.set(ALL, "a", DEADLY);
+        fleet.open();
+        fleet.set(ALL, "a", meanwhile);
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+        fleet.set(ALL, "a", DEADLY);
+        fleet.run();
+        assertThat(fleet.with(DEADLY)).isEqualTo(CANARY);
+    }
+
     @Test
     void aRestartEndsTheFreedomOfTargets() {
         fleet.set(ALL, "a", "1");
