@@ -5,6 +5,7 @@ import io.revtree.cli.command.TreeAddress;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Keyboard;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.Outcome;

@@ -3,6 +3,7 @@ package io.revtree.cli.confirm;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.cli.format.DeadlineLines;
+import io.revtree.cli.terminal.Keyboard;
 import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
 import java.util.List;

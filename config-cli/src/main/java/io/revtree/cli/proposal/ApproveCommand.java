@@ -2,9 +2,9 @@ package io.revtree.cli.proposal;
 
 import io.revtree.ChangeId;
 import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.confirm.Keyboard;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Keyboard;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
@@ -53,7 +53,7 @@ public final class ApproveCommand extends ProposalCommand {
                         + " shows the change and its id");
             }
             ChangeId shown = show(out);
-            if (!keyboard.ask("Approve this change? [y/N] ").matches("(?i)y|yes")) {
+            if (!keyboard.agrees("Approve this change?")) {
                 throw new CommandFault("proposal " + id + " was not approved");
             }
             return shown;

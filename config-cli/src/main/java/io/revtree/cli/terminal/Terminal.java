@@ -65,6 +65,26 @@ public record Terminal(
         }
     }
 
+    /**
+     * Asks before a step that cannot be undone. Without a terminal it only warns, so that scripts go on.
+     *
+     * @param warning the harm that the step does, and how to avoid it
+     * @param question such as {@code Drop them?}
+     * @return whether to take the step
+     */
+    public boolean askOrWarn(String warning, String question) {
+        String line = "revtree: warning: " + warning;
+        // Some CI systems give their jobs a terminal, at which nobody answers.
+        try (Keyboard keyboard = interactive && variable("CI") == null ? Keyboard.of(this, true) : null) {
+            if (keyboard == null) {
+                errorLineIfOpen(line);
+                return true;
+            }
+            keyboard.show(line);
+            return keyboard.agrees(question);
+        }
+    }
+
     /** Returns whether the command has the process to itself, with its signals and its controlling terminal. */
     @SuppressWarnings("ReferenceEquality") // a command inside another program has other streams
     public boolean isOfProcess() {

@@ -1,13 +1,11 @@
-package io.revtree.cli.confirm;
+package io.revtree.cli.terminal;
 
-import io.revtree.cli.terminal.Terminal;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -49,14 +47,15 @@ public final class Keyboard implements AutoCloseable {
     }
 
     /** Shows a line. */
-    void show(String line) {
+    public void show(String line) {
         write(line + "\n");
     }
 
-    /** Asks a question, and returns the line that is typed; empty if the input ends first. */
-    public String ask(String question) {
-        write(question);
-        return Objects.requireNonNullElse(readLine(), "");
+    /** Asks a question, and returns whether the answer is yes. The end of the input means no. */
+    public boolean agrees(String question) {
+        write(question + " [y/N] ");
+        String answer = readLine();
+        return answer != null && answer.matches("(?i)y|yes");
     }
 
     private void write(String text) {
@@ -69,7 +68,7 @@ public final class Keyboard implements AutoCloseable {
     }
 
     /** Hands each typed line to a consumer, in a thread of its own. */
-    void listen(Consumer<String> lines) {
+    public void listen(Consumer<String> lines) {
         Thread reader = new Thread(() -> read(lines), "revtree-keyboard");
         reader.setDaemon(true);
         reader.start();
