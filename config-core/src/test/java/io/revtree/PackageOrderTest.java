@@ -71,6 +71,7 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.plan",
             "io.revtree.internal.workflow.rollout",
             "io.revtree.internal.workflow.due",
+            "io.revtree.internal.workflow.device",
             "io.revtree.internal.workflow.report",
             "io.revtree.internal.workflow.ledger",
             "io.revtree.internal.workflow.apply",

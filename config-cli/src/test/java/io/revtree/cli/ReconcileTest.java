@@ -316,9 +316,73 @@ class ReconcileTest {
                             url,
                             "--token-file",
                             cli.file("token", token).toString())
-                    .isNote("push is forgotten; a reconciler with this name calls every target again");
+                    .isNote(
+                            "push is forgotten; a reconciler with this name calls every target again. It was: revtree reconcile push '/switches/*' --refs -- COMMAND");
             assertThat(root.reconcilers().list()).isEmpty();
         }
+    }
+
+    @Test
+    void aRestartWithFurtherReadsRepeatsTheCallsThatLackedThem() throws IOException {
+        String[] reads = {"--refs", "--read", "/profiles/new", "--read", "/profiles"};
+        try (RunningCommand push = start("/switches/*", "true", reads)) {
+            awaitArrival(push);
+        }
+        root.setField("/switches/b", "profile", "office");
+        try (RunningCommand push = start("/switches/*", "true")) {
+            awaitArrival(push);
+        }
+        try (RunningCommand push = start("/switches/*", RECORD, reads)) {
+            push.awaitPrinted("/switches/b is applied");
+            awaitArrival(push);
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("calls"))).hasSize(1);
+        assertThat(cli.run("status").out()).contains("stored options: " + String.join(" ", reads));
+    }
+
+    @Test
+    void aRenamedIdentityStopsTheCallsUntilItIsNamedAgain() {
+        try (RunningCommand push = start("/profiles/*", "true", "--identity", "vlan")) {
+            awaitArrival(push);
+        }
+        assertThat(cli.run(
+                                "schema",
+                                "--schema",
+                                cli.file("lab.proto", PROTO.replace("vlan", "tag"))
+                                        .toString())
+                        .code())
+                .isZero();
+        assertThat(root.reconcilers().status("push").problem()).contains("no longer fits --identity vlan");
+
+        try (RunningCommand push = start("/profiles/*", "true", "--identity", "tag")) {
+            awaitArrival(push);
+        }
+        cli.run("reconcile", "other", "/switches/*", "--identity", "password", "--", "true")
+                .fails(2, "cannot identify a device");
+    }
+
+    @Test
+    void forgettingWaitingTargetsAsksOrWarnsAndPrintsTheCommandThatBringsItBack() throws IOException {
+        cli.run("reconcile", "web", "/switches/*", "--agents", "--refs", "--waves", "1", "--soak", "90m");
+        String options = root.reconcilers().status("web").options();
+        try (AskingCommand forget =
+                new AskingCommand("memory:" + folder.getFileName(), true, "reconcile", "--forget", "web")) {
+            forget.awaitTold("Forget it?", 1);
+            forget.type("n");
+            assertThat(forget.end().code()).isEqualTo(1);
+        }
+
+        String told = cli.run("reconcile", "--forget", "web").err();
+        assertThat(told).contains("warning: web has 2 targets waiting");
+        assertThat(root.reconcilers().list()).isEmpty();
+        cli.run(told.substring(told.indexOf("reconcile web"))
+                .strip()
+                .replace("'", "")
+                .split(" ", -1));
+        assertThat(root.reconcilers().status("web").options())
+                .isEqualTo(options)
+                .contains("--refs", "--soak 1h30m");
     }
 
     @Test
@@ -552,7 +616,7 @@ class ReconcileTest {
             first.awaitPrinted("started");
         }
         try (RunningCommand second = start("/profiles/*", "true", "--waves", "1")) {
-            second.awaitPrinted("The stored ones were: --waves 1 --wave-by vlan");
+            second.awaitPrinted("DROPS --wave-by vlan. They were: --waves 1 --wave-by vlan");
             second.awaitPrinted("started");
         }
     }
@@ -576,7 +640,8 @@ class ReconcileTest {
         try (BufferedReader link = server.inputReader(StandardCharsets.UTF_8)) {
             String url = "http://"
                     + URI.create(Objects.requireNonNull(link.readLine())).getAuthority() + "?token=" + token;
-            Process push = process("reconcile", "push", "/adapters/*", "--store", url, "--", "true")
+            Process push = process(
+                            "reconcile", "push", "/adapters/*", "--pause-after", "1", "--store", url, "--", "true")
                     .start();
             try (BufferedReader log = push.errorReader(StandardCharsets.UTF_8)) {
                 assertThat(log.readLine()).matches("\\S+ INFO Reconciler push: .*");

@@ -33,9 +33,10 @@ final class AddressedDevices implements Driver<Message> {
     private final Set<String> readers = new HashSet<>();
     private final Set<String> unreachable = new HashSet<>();
 
-    /** The addresses that two nodes have had at once. No order of calls is right for them. */
+    /** The addresses that two nodes have had at once. Only a reconciler with an identity can know of them. */
     private final Set<String> contested = new HashSet<>();
 
+    private boolean hasIdentity;
     private boolean refusesBadVlan = true;
     private Values served = Values.NONE;
 
@@ -140,11 +141,13 @@ final class AddressedDevices implements Driver<Message> {
     /** Notes a state that the served branch has had. */
     void noteAddresses(Values tree) {
         served = tree;
-        Set<String> seen = new HashSet<>();
-        tree.devices().stream()
-                .map(path -> tree.get(path, "ip"))
-                .filter(address -> !seen.add(address))
-                .forEach(contested::add);
+        if (!hasIdentity) {
+            tree.sharingAnAddress().forEach(path -> contested.add(tree.get(path, "ip")));
+        }
+    }
+
+    void checkSharedAddresses() {
+        hasIdentity = true;
     }
 
     void checkSecrets() {

@@ -230,6 +230,12 @@ final class ProductRun {
                 hosts.stage(step);
                 admin.rollOut(step);
             }
+            case SET_IDENTITY -> {
+                calls.log(step, User.ADMIN, "revtree reconcile push --identity ip");
+                product.restartReconciler(push -> push.identity("ip"));
+                devices.checkSharedAddresses();
+            }
+            case REPLACE -> tree.replace(step);
             case START_AGENTS -> {
                 calls.log(step, User.ADMIN, "revtree reconcile pull --read /profs --agents");
                 hosts.switchOn();
@@ -252,6 +258,7 @@ final class ProductRun {
         }
         admin.restartEarlierPrograms();
         admin.setUnmarkedSecretsAgain();
+        product.plain(MAIN).sharingAnAddress().forEach(product.root()::remove);
         devices.connectAll();
         devices.acceptAll();
         Reconcilers reconcilers = product.root().reconcilers();

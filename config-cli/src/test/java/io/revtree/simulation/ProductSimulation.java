@@ -66,6 +66,12 @@ final class ProductSimulation {
                         ? new Step(1, Action.START_AGENTS, 0)
                         : step)
                 .map(step -> seed % 5 == 0 && step.number() == 3 ? new Step(3, Action.START_NOTIFICATIONS, 0) : step)
+                .map(step -> seed % 3 == 0 && step.number() % 8 >= 6
+                        ? new Step(step.number(), Action.REPLACE, step.seed())
+                        : step)
+                .flatMap(step -> seed % 3 == 0 && step.number() == 1
+                        ? Stream.of(new Step(0, Action.SET_IDENTITY, 0), step)
+                        : Stream.of(step))
                 .toList();
     }
 

@@ -124,20 +124,37 @@ final class TreeCommands {
                 });
     }
 
+    void replace(Step step) {
+        Values tree = product.plain(step.branch());
+        List<String> twins = tree.within(step.team().site()).sharingAnAddress();
+        if (twins.isEmpty()) {
+            add(step, tree.get(step.device(tree), "ip"));
+        } else {
+            remove(step, twins.get(0));
+        }
+    }
+
     void add(Step step) {
+        add(step, step.value("ip"));
+    }
+
+    private void add(Step step, String address) {
         String path = step.newDevice();
-        Values device = device(path, step::value);
+        Values device = device(path, field -> field.equals("ip") ? address : step.value(field));
         calls.write(
                 step,
                 step.branch(),
-                "add " + path + " vlan=" + step.value("vlan") + " ...",
+                "add " + path + " ip=" + address + " vlan=" + step.value("vlan") + " ...",
                 Intent.exactly(device.cells()),
                 (head, options) -> head.write(addition(head, path, device), options));
     }
 
     void remove(Step step) {
+        remove(step, step.device(product.plain(step.branch())));
+    }
+
+    private void remove(Step step, String path) {
         Values tree = product.plain(step.branch());
-        String path = step.device(tree);
         calls.write(
                 step,
                 step.branch(),

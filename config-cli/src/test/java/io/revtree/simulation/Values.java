@@ -3,8 +3,10 @@ package io.revtree.simulation;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -109,5 +111,11 @@ record Values(SortedMap<Cell, String> cells) {
             }
         });
         return node.build();
+    }
+
+    /** Returns the devices whose address an earlier one has too. */
+    List<String> sharingAnAddress() {
+        Set<String> seen = new HashSet<>();
+        return devices().stream().filter(path -> !seen.add(get(path, "ip"))).toList();
     }
 }

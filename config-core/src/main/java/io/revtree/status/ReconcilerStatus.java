@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollouts its roll-outs; null for a reconciler without waves
  * @param notFetched the number of due targets that wait only for their agents, or for a free slot; null for a reconciler without agents
  * @param absent the number of {@linkplain TargetStatus#isAbsent absent} targets, which may be due or applied
+ * @param options the stored options of {@code revtree reconcile}; null if there are none, or the caller reads only a part of the tree
  */
 public record ReconcilerStatus(
         String name,
@@ -41,10 +42,11 @@ public record ReconcilerStatus(
         @Nullable String problem,
         @Nullable Rollouts rollouts,
         @Nullable Long notFetched,
-        long absent) {
+        long absent,
+        @Nullable String options) {
 
     /**
-     * Creates a status without absent targets.
+     * Creates a status without absent targets and options.
      *
      * @param name see {@link #name()}
      * @param pattern see {@link #pattern()}
@@ -94,7 +96,8 @@ public record ReconcilerStatus(
                 problem,
                 rollouts,
                 notFetched,
-                0);
+                0,
+                null);
     }
 
     /**

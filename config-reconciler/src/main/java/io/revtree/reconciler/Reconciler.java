@@ -8,10 +8,13 @@ import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.reconciler.internal.engine.Engine;
+import io.revtree.reconciler.internal.engine.ProgramDriver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One instance of a reconciler, which calls a {@link Driver} for each target until its device has the newest state. Any number of
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reconciler implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     private final String name;
@@ -247,6 +251,18 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
+         * Names the field by which the driver finds a device. The removal of a target whose value another target has is then a
+         * {@linkplain Target#movedTo move}; see docs/guides/drivers.md. The start stores it, and an instance without it follows the stored one.
+         *
+         * @param field the {@linkplain io.revtree.FieldPath path} of a number, a text or an enum value within a target; {@code none} removes it
+         * @return this builder
+         */
+        public Builder<M> identity(String field) {
+            policy = policy.withIdentity(field);
+            return this;
+        }
+
+        /**
          * Sets whether calls get secrets as sealed texts.
          *
          * @param sealed false by default: they are revealed with the root's keyring, and a target for which that fails is not called
@@ -404,7 +420,8 @@ public final class Reconciler implements AutoCloseable {
                     isSealed,
                     observing,
                     waveCheck);
-            Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type, policy, null);
+            Ledger ledger = register(
+                    driver instanceof ProgramDriver program ? policy.withReads(program.reads()) : policy, null);
             return new Reconciler(name, new DriverDispatcher(root, ledger, settings).start());
         }
 
@@ -414,7 +431,7 @@ public final class Reconciler implements AutoCloseable {
          *
          * @param reads the nodes and containers that every call gets
          * @param readsReferences whether a call also gets the nodes that its target refers to
-         * @throws IllegalArgumentException if the builder has a check, an observer or an instance
+         * @throws IllegalArgumentException if the builder has a check, an observer, an instance or an identity
          * @throws io.revtree.ConfigException in the cases of {@link #start}, and if the name is that of a reconciler with a driver
          */
         public void registerForAgents(List<String> reads, boolean readsReferences) {
@@ -422,8 +439,22 @@ public final class Reconciler implements AutoCloseable {
                 throw new IllegalArgumentException(
                         "the servers run a reconciler for agents, so it has no check, observer or instance");
             }
+            if (policy.hasIdentity()) {
+                throw new IllegalArgumentException(
+                        "an agent finds its target by path, so a reconciler for agents has no identity");
+            }
             AgentSettings agents = new AgentSettings(reads, readsReferences, isSealed, limits());
-            Ledger unused = Bridge.CORE.register(root, name, pattern, branch, type, policy, agents);
+            Ledger unused = register(policy, agents);
+        }
+
+        private Ledger register(RolloutPolicy options, @Nullable AgentSettings agents) {
+            Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type, options, agents);
+            if (failuresMax == Long.MAX_VALUE && pattern.contains("*") && !ledger.hasWaves()) {
+                LOG.warn(
+                        "Reconciler {}: a change that fails is still sent to all its targets; --waves 1,100% or --pause-after N would stop it",
+                        name);
+            }
+            return ledger;
         }
 
         private CallLimits limits() {

@@ -62,6 +62,18 @@ class EarlierInstanceTest extends Campuses {
     }
 
     @Test
+    void itMakesNoCallWithoutKnowingTheIdentity() throws Exception {
+        ConfigRoot root = create(1);
+        start(push(root).identity("vlan"), target -> {}).close();
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+        earlier.pruneAndCollect(old, Duration.ZERO);
+
+        assertThatThrownBy(() -> start(earlier, old, new AtomicInteger())).hasMessageContaining("requires identity");
+        assertThat(root.verify().faults()).isEmpty();
+    }
+
+    @Test
     void itDoesNotDriveTheTargetsOfAgents() throws Exception {
         ConfigRoot root = create(2);
         push(root).registerForAgents(List.of(), false);

@@ -34,6 +34,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param waveTimeout time for the calls of a wave, and again for its check; 10m by default
  * @param window hours in which calls begin, such as Sat 02:00-04:00 Europe/Lisbon; by default all
  * @param excuseAbsent whether confirmations, waits and the order of wave-by leave absent targets out
+ * @param identity the field by which the method finds a device, so that replacing its node is a move; "none" removes it
  */
 public record ReconcilerProperties(
         @DefaultValue("true") boolean enabled,
@@ -55,10 +56,11 @@ public record ReconcilerProperties(
         @Nullable Long tolerate,
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration waveTimeout,
         @Nullable String window,
-        @DefaultValue("false") boolean excuseAbsent) {
+        @DefaultValue("false") boolean excuseAbsent,
+        @Nullable String identity) {
 
     /**
-     * Creates properties that excuse no absent target.
+     * Creates properties that excuse no absent target, and name no identity.
      *
      * @param enabled see {@link #enabled()}
      * @param branch see {@link #branch()}
@@ -120,7 +122,8 @@ public record ReconcilerProperties(
                 tolerate,
                 waveTimeout,
                 window,
-                false);
+                false,
+                null);
     }
 
     static final ReconcilerProperties DEFAULTS =
@@ -216,6 +219,7 @@ public record ReconcilerProperties(
                 .collectGarbage(collectGarbage)
                 .excuseAbsent(excuseAbsent);
         Optional.ofNullable(branch).ifPresent(builder::branch);
+        Optional.ofNullable(identity).ifPresent(builder::identity);
         Optional.ofNullable(instance).ifPresent(builder::instance);
         Optional.ofNullable(concurrency).ifPresent(builder::concurrency);
         Optional.ofNullable(timeout).ifPresent(builder::timeout);

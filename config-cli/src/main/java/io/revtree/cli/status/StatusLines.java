@@ -95,6 +95,9 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
             out.line("  follows " + status.pattern() + " on " + status.branch()
                     + (status.notFetched() == null ? "" : ", for agents"));
         }
+        if (status.options() != null) {
+            out.line("  stored options: " + Text.plain(status.options()));
+        }
         if (status.instance() != null) {
             out.line("  runs in " + Text.plain(status.instance()));
         } else {

@@ -7,6 +7,8 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parser of times as people type them: a day in UTC, a time with its zone, or an age such as {@code 30d}. */
 public final class TimeText {
@@ -15,15 +17,21 @@ public final class TimeText {
     public static final String FORMS =
             "a day such as 2026-01-31, a time such as 2026-01-31T12:00:00Z, or an age such as 30d (days)";
 
+    private static final Pattern SUM = Pattern.compile("(\\d+[dhm])((?:\\d+[hms]){1,3})");
+
     private TimeText() {}
 
     /**
-     * Parses a whole number of days, hours, minutes or seconds, such as {@code 30d}.
+     * Parses a whole number of days, hours, minutes or seconds, such as {@code 30d}, or a sum as messages print it: {@code 1h30m}.
      *
      * @throws NumberFormatException if the text is something else
      */
     public static Duration duration(String text) {
         try {
+            Matcher sum = SUM.matcher(text);
+            if (sum.matches()) {
+                return duration(sum.group(1)).plus(duration(sum.group(2)));
+            }
             long number = Long.parseLong(text.substring(0, Math.max(0, text.length() - 1)));
             return switch (text.charAt(text.length() - 1)) {
                 case 'd' -> Duration.ofDays(number);

@@ -9,6 +9,7 @@ import io.revtree.reconciler.Target;
 import io.revtree.reconciler.TargetAbsent;
 import io.revtree.reconciler.WaveCheck;
 import io.revtree.reconciler.internal.engine.CallInput;
+import io.revtree.reconciler.internal.engine.ProgramDriver;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -28,7 +29,7 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
     private static final int DRIFTED = 1;
 
     Driver<Message> driver(UserProgram program, @Nullable Integer absentExit) {
-        return target -> {
+        return new ProgramDriver(input, target -> {
             ProgramExit exit = run(program, target);
             if (absentExit != null && exit.code() == absentExit) {
                 throw new TargetAbsent(exit.error());
@@ -37,7 +38,7 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
             }
             String removed = target.movedTo() == null ? " is removed" : " has moved to " + target.movedTo();
             log.accept(target.path() + (target.isRemoved() ? removed : " is applied"));
-        };
+        });
     }
 
     DriftCheck<Message> driftCheck(UserProgram program) {

@@ -12,16 +12,20 @@ import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandEnd;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.engine.CallInput;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.root.RootService;
+import io.revtree.service.text.Text;
+import io.revtree.status.Reconcilers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +79,7 @@ public final class ReconcileCommand extends ServiceCommand {
     private static final List<String> OPTIONS_OF_PROCESS = List.of(
             "--check",
             "--absent-exit",
+            "--identity",
             "--observe",
             "--observe-every",
             "--repair",
@@ -167,9 +172,22 @@ public final class ReconcileCommand extends ServiceCommand {
             throw usage("--forget takes only the name of a reconciler, and the store or the server");
         }
         try (TreeConnection tree = openToWrite()) {
-            tree.service().reconcilers().forget(name);
+            Reconcilers reconcilers = tree.service().reconcilers();
+            // The list also has a reconciler whose records are damaged, without a pattern.
+            Optional<ForgetNotes> notes = reconcilers.list().stream()
+                    .filter(each -> each.name().equals(name) && !each.pattern().isEmpty())
+                    .findFirst()
+                    .map(ForgetNotes::new);
+            if (!notes.map(ForgetNotes::harm)
+                    .map(harm -> terminal().askOrWarn(harm, "Forget it?"))
+                    .orElse(true)) {
+                throw new CommandFault(name + " is not forgotten");
+            }
+            reconcilers.forget(name);
+            note(name + " is forgotten; a reconciler with this name calls every target again"
+                    + notes.map(old -> ". It was: revtree " + Text.plain(old.command()))
+                            .orElse(""));
         }
-        note(name + " is forgotten; a reconciler with this name calls every target again");
     }
 
     private void registerForAgents() {

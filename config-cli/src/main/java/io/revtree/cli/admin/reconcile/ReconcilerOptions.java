@@ -49,6 +49,13 @@ public final class ReconcilerOptions {
             description = "Do not pause when more than half of at least ten targets are removed at once.")
     private boolean allowsMassRemoval;
 
+    @Option(
+            names = "--identity",
+            paramLabel = "FIELD",
+            description =
+                    "The field by which the command finds a device. Removing a target whose value another one has is then a move. It is stored; none removes it.")
+    private @Nullable String identity;
+
     @Option(names = "--sealed", description = "Give secrets to the command as sealed texts, without a key.")
     private boolean isSealed;
 
@@ -122,6 +129,7 @@ public final class ReconcilerOptions {
         set("--backoff", backoff, pauses -> builder.backoff(pauses.first(), pauses.max()));
         set("--calls-per-second", callsPerSecond, builder::callsPerSecond);
         set("--pause-after", pauseAfter, builder::pauseAfterFailures);
+        set("--identity", identity, builder::identity);
         set("--instance", instance, builder::instance);
     }
 

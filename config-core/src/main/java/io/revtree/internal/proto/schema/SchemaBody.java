@@ -31,6 +31,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The same for a reconciler that the servers run for agents. */
     public static final String AGENTS = "agents";
 
+    /** The same for a reconciler that knows its devices by a field, which release 0.4 would wipe. */
+    public static final String IDENTITY = "identity";
+
     private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
 
     /**
@@ -63,7 +66,7 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** Returns the body with the features that follow from its types. */
     SchemaBody ofTypes() {
         return requiring(required.stream()
-                .filter(feature -> !List.of(ROLLOUTS, WAVES, AGENTS).contains(feature))
+                .filter(feature -> !List.of(ROLLOUTS, WAVES, AGENTS, IDENTITY).contains(feature))
                 .toList());
     }
 

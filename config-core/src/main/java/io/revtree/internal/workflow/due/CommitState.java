@@ -193,7 +193,7 @@ public final class CommitState {
     }
 
     /** Returns the schema of this program's next commit. The types of an older program still have the fields that it lacks. */
-    TreeSchema nextSchema() {
+    public TreeSchema nextSchema() {
         return repository.schemas().effective(commit.schema());
     }
 

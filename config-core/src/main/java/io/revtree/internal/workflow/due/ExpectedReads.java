@@ -3,8 +3,8 @@ package io.revtree.internal.workflow.due;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.workflow.call.DeclaredReads;
 import io.revtree.internal.workflow.state.TargetKeys;
-import io.revtree.ledger.LedgerProtos.Agents;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reads that the next call of a new or edited target will make, so that a new reference carries no held change past its waves. Those of
- * agents follow from the options. Those of a driver follow from an example, which is the target's last success or that of another target:
+ * agents and programs follow from the options. Those of a Java driver follow from an example, which is the target's last success or that of another target:
  * if a switch with the profile {@code office} has read {@code /profiles/office}, one with {@code lab} will read {@code /profiles/lab}.
  * Not thread-safe.
  */
@@ -48,13 +48,12 @@ public final class ExpectedReads {
 
     /** Returns the reads of a target that the head has, given its last call. */
     public Stream<Read> of(String path, @Nullable Result last) {
-        if (records.hasAgents()) {
-            Agents options = records.header().getAgents();
+        DeclaredReads options = DeclaredReads.of(records.header());
+        if (options != null) {
             NodeType root = head.tree().context().rootType();
             return Stream.concat(
-                    options.getReadList().stream()
-                            .map(read -> Read.content(read, -1).canonical(root, root)),
-                    options.getRefs() ? references(path) : Stream.empty());
+                    options.paths().stream().map(read -> Read.content(read, -1).canonical(root, root)),
+                    options.hasReferences() ? references(path) : Stream.empty());
         }
         Result call = last != null && last.hasApplied() ? last : example();
         if (call == null) {

@@ -18,6 +18,7 @@ import io.revtree.internal.workflow.rollout.Sightings;
 import io.revtree.internal.workflow.rollout.StoredBoard;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallPermit;
+import io.revtree.internal.workflow.state.Claims;
 import io.revtree.internal.workflow.state.TargetEvent;
 import io.revtree.internal.workflow.state.TargetKeys;
 import io.revtree.internal.workflow.state.TargetState;
@@ -56,6 +57,7 @@ public final class Records {
     private final SideTable<Alarm> alarms;
     private final SideTable<Receipt> receipts;
     private final Sightings sightings;
+    private final Claims claims;
     private final StoredBoard board;
 
     /** The targets whose carriers may be out of date. */
@@ -74,6 +76,7 @@ public final class Records {
         this.alarms = new SideTable<>(tree, Header.ALARMS_FIELD_NUMBER, Alarm.class);
         this.receipts = new SideTable<>(tree, Header.RECEIPTS_FIELD_NUMBER, Receipt.class);
         this.sightings = new Sightings(tree, this::noteEdited);
+        this.claims = new Claims(tree);
         this.board = new StoredBoard(tree, header, pending);
     }
 
@@ -98,10 +101,19 @@ public final class Records {
         return header.hasAgents();
     }
 
+    public boolean hasIdentity() {
+        return !header.getIdentity().isEmpty();
+    }
+
+    public Claims claims() {
+        return claims;
+    }
+
     /** Returns the features that a program must know to act on these records, sorted. */
     public List<String> features() {
         return Stream.of(
                         hasAgents() ? SchemaBody.AGENTS : null,
+                        hasIdentity() ? SchemaBody.IDENTITY : null,
                         hasWaves() ? SchemaBody.ROLLOUTS : null,
                         hasPlan() ? SchemaBody.WAVES : null)
                 .filter(Objects::nonNull)
@@ -157,7 +169,7 @@ public final class Records {
     }
 
     private List<SideTable<?>> tables() {
-        return List.of(results, readers.table(), members, alarms, receipts, sightings.table());
+        return List.of(results, readers.table(), members, alarms, receipts, sightings.table(), claims.table());
     }
 
     // Keys
@@ -172,7 +184,7 @@ public final class Records {
     }
 
     /** Compares paths in the order of their records. */
-    static int compare(String one, String other) {
+    public static int compare(String one, String other) {
         return SideTable.key(key(one)).compareTo(SideTable.key(key(other)));
     }
 
@@ -353,10 +365,15 @@ public final class Records {
         return source != null && source.move().to().equals(row.path()) ? source : null;
     }
 
-    /** Returns the same, unless its removal has failed permanently. */
-    public @Nullable TargetState giver(TargetState row) {
-        TargetState source = source(row);
-        return source == null || source.waits() ? null : source;
+    /** Returns that path and any others with the same identity, except those whose removals have failed permanently. */
+    public List<TargetState> givers(TargetState row) {
+        return row.move().from().isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(row.move().from()), claims.atDeviceOf(row.path(), Claims.Role.LEAVES))
+                        .distinct()
+                        .map(this::state)
+                        .filter(giver -> giver.move().to().equals(row.path()) && !giver.waits())
+                        .toList();
     }
 
     public Sightings sightings() {
@@ -368,8 +385,9 @@ public final class Records {
             return sightings.presence(state.path());
         }
         // The device of a move is still at its old path.
-        TargetState giver = giver(state);
-        return state.trouble().isAbsence() || (giver != null && giver.trouble().isAbsence())
+        return state.trouble().isAbsence()
+                        || givers(state).stream()
+                                .anyMatch(giver -> giver.trouble().isAbsence())
                 ? Carrier.Presence.ABSENT
                 : Carrier.Presence.PRESENT;
     }
@@ -463,7 +481,7 @@ public final class Records {
 
     /** Nothing separates the two calls of a move. Once one of them has failed, a further change needs a wave again. */
     private boolean isMoving(TargetState row) {
-        boolean isHandedOver = !row.move().from().isEmpty() && giver(row) == null;
+        boolean isHandedOver = !row.move().from().isEmpty() && givers(row).isEmpty();
         boolean hasBegun = row.trouble().attempts() > 0;
         return !row.trouble().isAbsence()
                 && (isHandedOver
@@ -500,8 +518,11 @@ public final class Records {
         members.clear();
     }
 
-    /** Notes that the carrier of a target may be out of date. */
+    /** Notes that the claims and the carrier of a target may be out of date. */
     public void noteEdited(String path) {
+        if (hasIdentity()) {
+            claims.noteOutdated(path);
+        }
         if (hasWaves()) {
             edited.add(path);
         }

@@ -1,11 +1,16 @@
 package io.revtree.internal.workflow.due;
 
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.TypeMismatchException;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.PatternScope;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.path.Tree;
@@ -122,5 +127,27 @@ public record TargetPattern(PathPattern pattern) {
     @Override
     public String toString() {
         return pattern.toString();
+    }
+
+    /**
+     * Returns the place of a single value in each type of the targets.
+     *
+     * @param purpose completes "cannot" in the message
+     * @throws InvalidPathException if a type lacks it, or has a secret or several values there
+     */
+    public List<NestedValue> scalars(String name, TreeSchema schema, String purpose) {
+        FieldPath field = FieldPath.parse(name);
+        List<NestedValue> places = Tree.types(schema.root(), pattern()).stream()
+                .map(type -> NestedValue.of(ValueTypes.of(schema), DynamicMessage.getDefaultInstance(type))
+                        .refusingChildren(field)
+                        .at(field))
+                .toList();
+        if (places.stream()
+                .anyMatch(place ->
+                        place.isSecret() || place.isWholeList() || (place.messageType() != null && !place.isFree()))) {
+            throw new InvalidPathException(
+                    name, "cannot " + purpose + "; name a single number, text or enum value that is not a secret");
+        }
+        return places;
     }
 }

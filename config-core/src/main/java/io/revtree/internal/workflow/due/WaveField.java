@@ -1,9 +1,7 @@
 package io.revtree.internal.workflow.due;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
@@ -11,7 +9,6 @@ import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.DetachedNode;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.plan.Ring;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.Optional;
@@ -41,14 +38,7 @@ public final class WaveField {
         if (field == null) {
             return;
         }
-        for (Descriptor type : Tree.types(state.nextSchema().root(), pattern.pattern())) {
-            NestedValue place = NestedValue.of(types, DynamicMessage.getDefaultInstance(type))
-                    .refusingChildren(field)
-                    .at(field);
-            if (place.isSecret() || place.isWholeList() || (place.messageType() != null && !place.isFree())) {
-                throw new InvalidPathException(
-                        name, "cannot order waves; name a single number, text or enum value that is not a secret");
-            }
+        for (NestedValue place : pattern.scalars(name, state.nextSchema(), "order waves")) {
             FieldDescriptor declared = place.field();
             losesZero |= declared != null && !declared.hasPresence() && !place.isText();
         }

@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.ledger;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.Sought;
+import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.plan.Board;
@@ -200,7 +201,7 @@ public final class Agenda {
     }
 
     private @Nullable Entry entry(@Nullable TargetState row) {
-        if (row == null || row.waits() || records.isHeld(row, clock) || Handovers.awaited(records, row) != null) {
+        if (row == null || row.waits() || records.isHeld(row, clock) || Handovers.isWaiting(records, row)) {
             return null;
         }
         CallState.Running open = row.call() instanceof CallState.Running running ? running : null;

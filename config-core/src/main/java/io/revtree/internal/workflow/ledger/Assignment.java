@@ -286,6 +286,14 @@ public final class Assignment {
         return content;
     }
 
+    /** Returns the wanted, the applied and the tried state, of which a missing one is empty. */
+    List<ByteString> states() {
+        return List.of(
+                content,
+                Objects.requireNonNullElse(applied, ByteString.EMPTY),
+                row.device().tried());
+    }
+
     /** Returns the digests of all that the call was given and has read. */
     Result.Builder digests() {
         Result.Builder result = Result.newBuilder().setDigest(digest);

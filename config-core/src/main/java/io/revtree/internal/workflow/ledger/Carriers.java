@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.ledger;
 import com.google.protobuf.ByteString;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
+import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Resealer;

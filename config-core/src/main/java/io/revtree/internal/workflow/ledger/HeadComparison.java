@@ -9,6 +9,7 @@ import io.revtree.ReconcilerException;
 import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Lineage;
 import io.revtree.internal.workflow.due.Read;

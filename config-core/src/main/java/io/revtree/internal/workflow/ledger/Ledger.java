@@ -19,6 +19,7 @@ import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.call.DeclaredReads;
 import io.revtree.internal.workflow.due.Alarms;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Lineage;
@@ -26,6 +27,7 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.internal.workflow.report.StoredOptions;
 import io.revtree.internal.workflow.rollout.StoredBoard;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallState;
@@ -41,6 +43,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The records of one reconciler in the store: its side branch and its lease. Thread-safe. */
 public final class Ledger {
@@ -50,6 +54,8 @@ public final class Ledger {
     public interface Views {
         ConfigView of(CommitObject commit, Tree tree, @Nullable ReadHooks hooks);
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler");
 
     private static final int STATES_KEPT = 3;
 
@@ -167,8 +173,10 @@ public final class Ledger {
         if (subject.hasAgents() && agents == null) {
             return; // a server must not bring back a reconciler that an admin has forgotten
         }
+        AtomicReference<@Nullable String> change = new AtomicReference<>();
         commit(records -> {
             boolean isNew = !records.isRegistered();
+            StoredOptions before = StoredOptions.of(records.header());
             if (isNew) {
                 records.header()
                         .setPattern(subject.pattern())
@@ -186,7 +194,14 @@ public final class Ledger {
             if (isNew || given != null) {
                 policy.storeIn(name, records);
             }
+            if (!isNew && given != null) {
+                change.compareAndSet(
+                        null, StoredOptions.of(records.header(), policy.reads()).changeSince(before));
+            }
         });
+        if (change.get() != null) {
+            LOG.warn("Reconciler {}: {}", name, change.get());
+        }
     }
 
     /** Registers a callback for signs that the branch or the records have changed. It must be quick. */
@@ -242,11 +257,10 @@ public final class Ledger {
                     if (savesCursor) {
                         records.saveCursor();
                     }
-                    HeadComparison comparison = compare(records, fresh);
-                    LedgerEdit edit = new LedgerEdit(this, records, comparison);
+                    LedgerEdit edit = compare(records, fresh);
                     edits.accept(edit);
                     clock.set(edit.settled());
-                    last.set(comparison);
+                    last.set(edit.comparison());
                     return records;
                 },
                 () -> Objects.requireNonNull(last.get()).resealer().hasSealed());
@@ -269,6 +283,11 @@ public final class Ledger {
         }
         Records stored = side.read();
         return stored != null && stored.storedId().equals(agenda.records().storedId());
+    }
+
+    /** Reads whether the stored policy has waves. */
+    public boolean hasWaves() {
+        return side.read(stored -> stored != null && stored.hasWaves());
     }
 
     /** Reads the settings for agents; returns null if the records are gone, or belong to another reconciler now. */
@@ -339,15 +358,19 @@ public final class Ledger {
     }
 
     /** Moves the cursor of records to a head, or to a newer one if the records are ahead of it. */
-    HeadComparison compare(Records records, BranchHead head) {
+    LedgerEdit compare(Records records, BranchHead head) {
         CommitState state = stateOf(head);
         if (records.header().hasCursor() && !state.continues(records.header().getCursor())) {
             state = stateOf(refresh());
         }
         HeadComparison comparison = new HeadComparison(repository, records, state, merges, branches.deadlines());
         comparison.run(recent::get);
-        comparison.carriers().ifPresent(Carriers::follow);
-        return comparison;
+        LedgerEdit edit = new LedgerEdit(this, records, comparison);
+        WaveClock unused = edit.settled();
+        if (records.hasAgents()) {
+            NewReads.repeatCalls(edit, DeclaredReads.of(records.header()));
+        }
+        return edit;
     }
 
     CommitState stateOf(BranchHead head) {
@@ -362,6 +385,12 @@ public final class Ledger {
 
     public String branch() {
         return subject.branch();
+    }
+
+    /** Returns the reads of this instance's driver; null if it chooses its own. */
+    @Nullable
+    DeclaredReads reads() {
+        return policy.reads();
     }
 
     LedgerSubject subject() {

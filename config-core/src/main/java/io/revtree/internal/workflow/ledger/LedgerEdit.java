@@ -3,6 +3,8 @@ package io.revtree.internal.workflow.ledger;
 import com.google.protobuf.ByteString;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.device.Handovers;
+import io.revtree.internal.workflow.device.Identities;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Lineage;
 import io.revtree.internal.workflow.due.Read;
@@ -46,6 +48,7 @@ public final class LedgerEdit {
     private final HeadComparison comparison;
     private final Header.Builder header;
     private final CommitState head;
+    private final Optional<Identities> identities;
     private final long now;
 
     LedgerEdit(Ledger ledger, Records records, HeadComparison comparison) {
@@ -54,6 +57,9 @@ public final class LedgerEdit {
         this.comparison = comparison;
         this.header = records.header();
         this.head = comparison.head();
+        this.identities = records.hasIdentity()
+                ? Optional.of(new Identities(records, head, comparison::contentAt, this::repeat))
+                : Optional.empty();
         this.now = ledger.repository().now();
     }
 
@@ -79,9 +85,12 @@ public final class LedgerEdit {
         header.setCall(Math.max(header.getCall(), Math.max(lastCall, now)));
     }
 
-    /** Makes the targets due whose drivers could not see a field that this program knows. Only the holder of the lease does this. */
+    /** Makes the targets due whose drivers could not see a field or a read that this program has. Only the holder of the lease does this. */
     public void repeatOutdatedCalls() {
         UnseenFields.repeatCalls(this);
+        if (!records.hasAgents()) {
+            NewReads.repeatCalls(this, ledger.reads());
+        }
     }
 
     /** Pauses the reconciler if too many targets have failed, or are about to be removed. */
@@ -95,6 +104,18 @@ public final class LedgerEdit {
         } else if (header.getFailures() >= limits.failuresMax()) {
             header.setPause(Header.Pause.FAILURES);
         }
+    }
+
+    /** Returns a warning if half of the targets are failing or about to be removed, and no brake has come on; otherwise null. */
+    public @Nullable String unbraked(CallLimits limits) {
+        long half = Math.max(2, (records.resultCount() + 1) / 2);
+        String ofAll = " of " + records.resultCount() + " targets are ";
+        if (!isPaused() && !limits.allowsMassRemoval() && header.getRemovals() >= half) {
+            return header.getRemovals() + ofAll + "being removed or moved, which is too few for the brake";
+        }
+        return !isPaused() && !records.hasWaves() && header.getFailures() >= half
+                ? header.getFailures() + ofAll + "failing, and the calls go on"
+                : null;
     }
 
     public boolean isPaused() {
@@ -143,7 +164,7 @@ public final class LedgerEdit {
                     && !row.waits()
                     && !records.isPaused(row)
                     && !records.isHeld(row, clock)
-                    && Handovers.awaited(records, row) == null) {
+                    && !Handovers.isWaiting(records, row)) {
                 begun.add(begin(withoutLostCall(row), timeouts, fetched));
             }
         }
@@ -341,6 +362,9 @@ public final class LedgerEdit {
 
     /** Makes the target of a call due again whose result does not count: it may have overwritten what a later call applied. */
     public void abandoned(Assignment call) {
+        if (openFor(call) == null) {
+            identities.ifPresent(all -> all.calledLate(call.path(), call.states()));
+        }
         TargetState row = state(call.path());
         if (openFor(call) != null) {
             row = row.after(loss(row, call));
@@ -427,14 +451,20 @@ public final class LedgerEdit {
         return comparison.carriers();
     }
 
-    /** Brings the permits up to date with the edits so far, and returns the clock by which they hold. */
+    /** Brings the claims and the permits up to date with the edits so far, and returns the clock by which they hold. */
     WaveClock settled() {
+        identities.ifPresent(Identities::follow);
         carriers().ifPresent(Carriers::follow);
         return records.clock(now);
     }
 
     Optional<RolloutEdit> rollouts() {
+        identities.ifPresent(Identities::follow);
         return carriers().map(carriers -> new RolloutEdit(records, carriers, now));
+    }
+
+    HeadComparison comparison() {
+        return comparison;
     }
 
     Records records() {

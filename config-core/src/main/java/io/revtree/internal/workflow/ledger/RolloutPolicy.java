@@ -2,25 +2,28 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.workflow.call.DeclaredReads;
+import io.revtree.internal.workflow.device.IdentityField;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.due.WaveField;
 import io.revtree.internal.workflow.plan.WaveSizes;
-import io.revtree.internal.workflow.report.RolloutReport;
+import io.revtree.internal.workflow.report.StoredOptions;
 import io.revtree.internal.workflow.rollout.CallWindow;
 import io.revtree.ledger.LedgerProtos.Policy;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The options for roll-outs that one instance was given. Each method throws {@link IllegalArgumentException} for a bad value. Immutable. */
+/** The options of one instance that the records keep for all. Each method throws {@link IllegalArgumentException} for a bad value. Immutable. */
 public final class RolloutPolicy {
 
     /** The options of an instance that follows the stored policy. */
     public static final RolloutPolicy STORED =
-            new RolloutPolicy(Policy.newBuilder().setWaveTimeout(TimeUnit.MINUTES.toMicros(10)), false);
+            new RolloutPolicy(Policy.newBuilder().setWaveTimeout(TimeUnit.MINUTES.toMicros(10)), false, "", null);
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler");
 
@@ -29,17 +32,42 @@ public final class RolloutPolicy {
     private final Policy policy;
     private final boolean excusesAbsent;
 
-    private RolloutPolicy(Policy.Builder policy, boolean excusesAbsent) {
+    /** Empty to follow the stored one. */
+    private final String identity;
+
+    private final @Nullable DeclaredReads reads;
+
+    private RolloutPolicy(
+            Policy.Builder policy, boolean excusesAbsent, String identity, @Nullable DeclaredReads reads) {
         this.policy = policy.build();
         this.excusesAbsent = excusesAbsent;
+        this.identity = identity;
+        this.reads = reads;
     }
 
     private RolloutPolicy with(Policy.Builder other) {
-        return new RolloutPolicy(other, excusesAbsent);
+        return new RolloutPolicy(other, excusesAbsent, identity, reads);
     }
 
     public RolloutPolicy excusingAbsent(boolean excuses) {
-        return new RolloutPolicy(policy.toBuilder(), excuses);
+        return new RolloutPolicy(policy.toBuilder(), excuses, identity, reads);
+    }
+
+    public RolloutPolicy withIdentity(String field) {
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, filled("the field", field), reads);
+    }
+
+    public RolloutPolicy withReads(DeclaredReads declared) {
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, declared);
+    }
+
+    @Nullable
+    DeclaredReads reads() {
+        return reads;
+    }
+
+    public boolean hasIdentity() {
+        return !identity.isEmpty() && !identity.equals(NONE);
     }
 
     public RolloutPolicy withWaves(String sizes) {
@@ -92,6 +120,14 @@ public final class RolloutPolicy {
             throw new IllegalArgumentException(
                     "the options of a roll-out need waves; give their sizes too, such as 1,10%,100%, or 100% for a single wave");
         }
+        if (hasIdentity()) {
+            IdentityField.check(identity, pattern, head.nextSchema());
+        }
+        if (CallWindow.parse(policy.getWindow()).looksEmpty()) {
+            LOG.warn(
+                    "The window '{}' ends when it begins, so it is OPEN for 24 hours. To allow no calls, use revtree pause",
+                    policy.getWindow());
+        }
         if (new WaveField(policy.getWaveBy(), pattern, head).losesZero(pattern)) {
             LOG.warn(
                     "Targets whose {} is 0 go last, not first: protobuf cannot tell 0 from unset in that field. Count from 1, or make it optional",
@@ -109,7 +145,11 @@ public final class RolloutPolicy {
      * @throws ReconcilerException if the instance cannot follow the stored one
      */
     void storeIn(String name, Records records) {
-        String before = records.hasWaves() ? RolloutReport.options(records) : "";
+        String field = hasIdentity() ? identity : "";
+        if (!identity.isEmpty() && !field.equals(records.header().getIdentity())) {
+            records.header().setIdentity(field).clearHasClaims();
+            records.claims().table().clear();
+        }
         Policy stored = records.header().getStaging().getPolicy();
         boolean followsStored = policy.getWaves().isEmpty() && records.hasWaves();
         if (excusesAbsent != records.header().getExcusesAbsent() && (excusesAbsent || !followsStored)) {
@@ -118,19 +158,12 @@ public final class RolloutPolicy {
         }
         if (!policy.getWaves().isEmpty()) {
             records.setPolicy(hasWaves() ? policy : null);
-            if ((stored.getHasCheck() && !policy.getHasCheck())
-                    || (!stored.getWindow().isEmpty() && policy.getWindow().isEmpty())
-                    || (!stored.getWaveBy().isEmpty() && policy.getWaveBy().isEmpty())) {
-                LOG.warn(
-                        "Reconciler {}: these options drop a safeguard for all instances, at once. The stored ones were: {}",
-                        name,
-                        before);
-            }
+
         } else if (stored.getHasCheck()) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the waves of the reconciler " + name + " need a check, and this instance has none; start it with "
-                            + RolloutReport.options(records) + ", or remove the waves with --waves none");
+                            + StoredOptions.ofWaves(records.header()) + ", or remove the waves with --waves none");
         }
     }
 }

@@ -7,6 +7,7 @@ import io.revtree.FaultKind;
 import io.revtree.InvalidPathException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;

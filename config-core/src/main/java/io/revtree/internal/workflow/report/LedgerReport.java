@@ -24,6 +24,7 @@ import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallState;
+import io.revtree.internal.workflow.state.Claims;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -166,6 +167,7 @@ public final class LedgerReport {
                             : sums.due.stream().filter(records::isAbsent).count());
             shown = more;
         }
+        String options = StoredOptions.of(records.header()).toString();
         return new ReconcilerStatus(
                 name,
                 records.header().getPattern(),
@@ -186,7 +188,8 @@ public final class LedgerReport {
                 problem(instance == null && !sums.due.isEmpty() ? writeProblem : null),
                 more.rollouts,
                 records.hasAgents() ? more.notFetched : null,
-                more.absent);
+                more.absent,
+                visible.isAll() && !options.isEmpty() ? options : null);
     }
 
     private @Nullable String problem(@Nullable String writeProblem) {
@@ -229,6 +232,23 @@ public final class LedgerReport {
         };
     }
 
+    /** Returns the targets that need no call, but whose devices may have the state of another target. */
+    private Stream<String> sharing() {
+        return records.claims().sharing().filter(path -> records.pending(path) == null && visible.has(path));
+    }
+
+    /** Returns the drift of such a target; null for others. */
+    private @Nullable String whyShared(String path) {
+        return records.claims()
+                .atDeviceOf(path, Claims.Role.CONFIGURES)
+                .filter(other -> !other.equals(path))
+                .findFirst()
+                .map(other -> (visible.hasWhole(other) ? other : "another target") + " has the same "
+                        + records.header().getIdentity()
+                        + ", and the device keeps the state of only one; remove one of them, or correct that field")
+                .orElse(null);
+    }
+
     private Totals totals() {
         Totals known = totals;
         if (known == null) {
@@ -241,7 +261,7 @@ public final class LedgerReport {
                             ? records.resultCount() + withoutResult
                             : visible.targetsAt(records, "/", "", false, Long.MAX_VALUE)
                                     .size(),
-                    all.size() - due.size(),
+                    all.size() - due.size() + sharing().count(),
                     due);
             totals = known;
         }
@@ -341,7 +361,15 @@ public final class LedgerReport {
 
     public List<TargetStatus> targets(TargetQuery query, boolean hasInstance) {
         String after = Objects.requireNonNullElse(query.after(), "");
-        return visible.targetsAt(records, spelled(query.below()), after, query.isPendingOnly(), query.limit()).stream()
+        String place = spelled(query.below());
+        return Stream.concat(
+                        visible.targetsAt(records, place, after, query.isPendingOnly(), query.limit()).stream(),
+                        sharing()
+                                .filter(path -> Records.compare(path, after) > 0
+                                        && ConfigPath.parse(path).startsWith(ConfigPath.parse(place))))
+                .distinct()
+                .sorted(Records::compare)
+                .limit(query.limit())
                 .map(path -> Objects.requireNonNull(recorded(path, hasInstance)))
                 .toList();
     }
@@ -360,15 +388,16 @@ public final class LedgerReport {
         TargetState row = Objects.requireNonNullElse(pending, TargetState.applied(path));
         String held = records.isHeld(row, clock) ? rollouts().whyHeld(row, visible.isAll()) : null;
         State state = pending == null ? applied() : held != null ? State.DUE : state(pending, hasInstance);
+        String shared = pending == null ? whyShared(path) : null;
         return new TargetStatus(
                 path,
-                state,
+                shared == null ? state : State.DRIFTED,
                 row.isRemoved(),
                 applied == null ? null : new CommitId(RecordIds.id(applied.getCommit())),
                 applied == null ? null : CommitObject.instant(applied.getTime()),
                 pending == null ? null : CommitObject.instant(row.sinceTime()),
                 row.trouble().attempts(),
-                error(path, row, result),
+                shared == null ? error(path, row, result) : shared,
                 held == null && row.call() instanceof CallState.BackingOff pause
                         ? CommitObject.instant(pause.until())
                         : null,

@@ -16,7 +16,6 @@ import io.revtree.internal.workflow.plan.LastResult;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.TargetState;
-import io.revtree.ledger.LedgerProtos.Policy;
 import io.revtree.status.Rollout;
 import io.revtree.status.Rollouts;
 import java.time.Instant;
@@ -51,17 +50,6 @@ public final class RolloutReport {
         this.holds = new Holds(staged, board.halts.values(), records.rules());
     }
 
-    /** Returns the policy as the options of the shell. */
-    public static String options(Records records) {
-        Policy policy = records.policy();
-        return "--waves " + policy.getWaves() + (policy.getWaveBy().isEmpty() ? "" : " --wave-by " + policy.getWaveBy())
-                + " --soak " + WaveClock.text(policy.getSoak())
-                + (policy.getHasCheck() ? " --check PROGRAM" : "") + " --tolerate " + policy.getTolerate()
-                + " --wave-timeout " + WaveClock.text(policy.getWaveTimeout())
-                + (policy.getWindow().isEmpty() ? "" : " --window '" + policy.getWindow() + "'")
-                + (records.header().getExcusesAbsent() ? " --excuse-absent" : "");
-    }
-
     /** Returns whether waves have a check. For agents, the request after a soak is one. */
     static boolean hasCheck(Records records) {
         return records.policy().getHasCheck()
@@ -89,7 +77,7 @@ public final class RolloutReport {
         List<Rollout> open = open();
         String halted = whyHalted(open);
         return new Rollouts(
-                options(records),
+                StoredOptions.ofWaves(records.header()),
                 held.size(),
                 held.stream()
                         .flatMap(row -> Stream.ofNullable(records.carrier(row.path())))

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 public final class CallWindow {
 
     /** The window of a policy without one. */
-    private static final CallWindow ALWAYS =
-            new CallWindow(EnumSet.allOf(DayOfWeek.class), LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC);
+    private static final CallWindow ALWAYS = new CallWindow(
+            EnumSet.allOf(DayOfWeek.class), LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC, false);
 
     private static final int CHARS_MAX = 200;
     private static final Pattern FORM = Pattern.compile("(\\D*)(\\d?\\d):(\\d\\d) ?- ?(\\d?\\d):(\\d\\d) (\\S+)");
@@ -30,12 +30,14 @@ public final class CallWindow {
     private final LocalTime from;
     private final LocalTime to;
     private final ZoneId zone;
+    private final boolean looksEmpty;
 
-    private CallWindow(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone) {
+    private CallWindow(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone, boolean looksEmpty) {
         this.days = days;
         this.from = from;
         this.to = to;
         this.zone = zone;
+        this.looksEmpty = looksEmpty;
     }
 
     /**
@@ -56,7 +58,8 @@ public final class CallWindow {
                 days(parts.group(1)),
                 time(parts.group(2), parts.group(3)),
                 time(parts.group(4), parts.group(5)),
-                zone(parts.group(6)));
+                zone(parts.group(6)),
+                Integer.parseInt(parts.group(2) + parts.group(3)) == Integer.parseInt(parts.group(4) + parts.group(5)));
     }
 
     private static Set<DayOfWeek> days(String text) {
@@ -106,6 +109,11 @@ public final class CallWindow {
     private static IllegalArgumentException refusal(String problem) {
         return new IllegalArgumentException(
                 problem + "; write 'Sat 02:00-04:00 Europe/Lisbon' or 'Mon-Thu,Sun 22:00-06:00 UTC'");
+    }
+
+    /** Returns whether its two times are written alike, which means a whole day. */
+    public boolean looksEmpty() {
+        return looksEmpty;
     }
 
     public boolean isOpen(Instant now) {

@@ -82,6 +82,7 @@ public final class Engine {
 
     private @Nullable Registration hints;
     private @Nullable String pause;
+    private boolean wasUnbraked;
     private List<String> alarms = List.of();
 
     /** The tenure that the records have; 0 for none. */
@@ -332,6 +333,7 @@ public final class Engine {
         private long callBefore;
         private long callAfter;
         private boolean collects;
+        private @Nullable String unbraked;
 
         Round(long tenure, Dispatcher.Batch batch) {
             this.tenure = tenure;
@@ -350,6 +352,7 @@ public final class Engine {
             CallLimits limits = dispatcher.limits(edit);
             if (holds || !dispatcher.needsLease()) {
                 edit.applyBrakes(limits);
+                unbraked = edit.unbraked(limits);
             }
             if (holds) {
                 checker.recordVerdict(edit);
@@ -368,6 +371,14 @@ public final class Engine {
                 ledger.wentBack(
                         "the reconciler " + ledger.name() + " went from call " + lastCall + " back to " + callBefore);
             }
+            if (unbraked != null && !wasUnbraked) {
+                LOG.warn(
+                        "Reconciler {}: {}. If that is a mistake, run revtree pause {}, and revert the commit",
+                        ledger.name(),
+                        unbraked,
+                        ledger.name());
+            }
+            wasUnbraked = unbraked != null;
             lastCall = callAfter;
             recordedSetbacks = seenSetbacks;
             batch.committed();

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.device;
 
 import static io.revtree.internal.workflow.due.Lineage.GONE;
 
@@ -7,12 +7,15 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.state.TargetEvent;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Result;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,37 +25,38 @@ import org.jspecify.annotations.Nullable;
  * path <em>vacates</em>: its next call is a removal, even if the tree has another node there. The new path waits for that removal.
  * Removals wait for nothing, so a swap cannot deadlock.
  */
-final class Handovers {
+public final class Handovers {
 
     private final Records records;
     private final Function<String, TargetState> newRows;
     private final Map<String, TargetState> edited = new LinkedHashMap<>();
 
     /** @param newRows makes the record for a target that is not pending */
-    Handovers(Records records, Function<String, TargetState> newRows) {
+    public Handovers(Records records, Function<String, TargetState> newRows) {
         this.records = records;
         this.newRows = newRows;
     }
 
-    /** Returns the removal for which a target waits; null for none. One that has failed permanently has ended. */
-    static @Nullable TargetState awaited(Records records, TargetState row) {
-        return row.move().vacates() ? null : records.giver(row);
+    /** Returns whether a target waits for a removal. One that has failed permanently has ended. */
+    public static boolean isWaiting(Records records, TargetState row) {
+        return !row.move().vacates() && !records.givers(row).isEmpty();
     }
 
     /** Returns a target, and then those that unfinished moves connect with it. */
-    static List<TargetState> connected(Records records, String path) {
+    public static List<TargetState> connected(Records records, String path) {
         TargetState first = records.state(path);
         if (!first.isInvolved()) {
             return List.of(first);
         }
         Map<String, TargetState> found = new LinkedHashMap<>();
-        TargetState row = first;
-        while (row != null && found.putIfAbsent(row.path(), row) == null) {
-            row = records.giver(row);
-        }
-        row = taker(records, first);
-        while (row != null && found.putIfAbsent(row.path(), row) == null) {
-            row = taker(records, row);
+        Deque<TargetState> open = new ArrayDeque<>(List.of(first));
+        for (TargetState row = open.poll(); row != null; row = open.poll()) {
+            if (found.putIfAbsent(row.path(), row) == null) {
+                open.addAll(records.givers(row));
+                if (!found.containsKey(row.move().to())) {
+                    Stream.ofNullable(taker(records, row)).forEach(open::add);
+                }
+            }
         }
         return List.copyOf(found.values());
     }
@@ -60,7 +64,7 @@ final class Handovers {
     private static @Nullable TargetState taker(Records records, TargetState row) {
         TargetState taker =
                 row.move().to().isEmpty() ? null : records.pending(row.move().to());
-        return taker != null && row.equals(records.giver(taker)) ? taker : null;
+        return taker != null && records.givers(taker).contains(row) ? taker : null;
     }
 
     /**
@@ -69,7 +73,7 @@ final class Handovers {
      * @param destinations see {@code Lineage.since}
      * @param contents returns the state of a target before the moves; empty if it is unknown
      */
-    List<String> record(Map<String, String> destinations, Function<String, ByteString> contents) {
+    public List<String> record(Map<String, String> destinations, Function<String, ByteString> contents) {
         List<TargetState> underWay = records.pending()
                 .filter(row -> destinations.containsKey(row.move().to()))
                 .toList();
@@ -117,7 +121,7 @@ final class Handovers {
     }
 
     /** Returns whether a path holds a device, and does not vacate. */
-    static boolean holds(Records records, String path) {
+    public static boolean holds(Records records, String path) {
         TargetState row = records.pending(path);
         return row == null ? records.result(path) != null : !row.move().vacates() && row.hasBeenCalled();
     }

@@ -1,0 +1,19 @@
+package io.revtree.reconciler.internal.engine;
+
+import com.google.protobuf.Message;
+import io.revtree.internal.workflow.call.DeclaredReads;
+import io.revtree.reconciler.Driver;
+import io.revtree.reconciler.Target;
+
+/** A driver whose reads follow from options, so that the records can tell which calls were made without them. */
+public record ProgramDriver(CallInput input, Driver<Message> calls) implements Driver<Message> {
+
+    @Override
+    public void apply(Target<Message> target) throws Exception {
+        calls.apply(target);
+    }
+
+    public DeclaredReads reads() {
+        return new DeclaredReads(input.shared(), input.readsReferences());
+    }
+}
