@@ -359,7 +359,7 @@ class ReconcileTest {
             awaitArrival(push);
         }
         cli.run("reconcile", "other", "/switches/*", "--identity", "password", "--", "true")
-                .fails(2, "cannot identify a device");
+                .fails(1, "cannot identify a device");
     }
 
     @Test

@@ -38,7 +38,7 @@ enum Action {
     /** Every fourth script begins with this step, half of them with waves. It keeps half of the devices from moving. */
     START_AGENTS(0),
     START_NOTIFICATIONS(0),
-    /** Every third script begins with this step, and has the next one at fixed places. */
+    /** Every third script begins with this step, has no rule against shared addresses, and has the next step at fixed places. */
     SET_IDENTITY(0),
     /** Adds a node with the address of another one, or removes one of two such nodes. */
     REPLACE(0),

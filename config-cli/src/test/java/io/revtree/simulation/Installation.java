@@ -68,16 +68,12 @@ final class Installation implements AutoCloseable {
     private RecordingReceiver receiver = new RecordingReceiver();
     private List<String> earlierEvents = List.of();
 
-    Installation(Path keyFile, Clock clock, Driver<Message> driver) {
+    Installation(Path keyFile, Clock clock, Driver<Message> driver, boolean sharesAddresses) {
         this.clock = clock;
         this.driver = driver;
         keyring = Keyring.generate(keyFile);
-        Schema schema = Schema.builder(FILES, "Net")
-                .rules()
-                .unique("Dev.ip")
-                .secret("Dev.pw")
-                .sealWith(keyring.publicKey())
-                .build();
+        Schema.Builder types = Schema.builder(FILES, "Net").rules().secret("Dev.pw").sealWith(keyring.publicKey());
+Schema schema = (sharesAddresses ? types : types.unique("Dev.ip")).build();
         String empty = """
                 {"sites": [{"name": "a"}, {"name": "b"}], "profs": [{"name": "core", "mtu": "1500"}, {"name": "edge", "mtu": "1500"}]}""";
         ConfigRoot.builder(store, schema)

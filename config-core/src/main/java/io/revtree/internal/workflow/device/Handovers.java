@@ -39,7 +39,7 @@ public final class Handovers {
 
     /** Returns whether a target waits for a removal. One that has failed permanently has ended. */
     public static boolean isWaiting(Records records, TargetState row) {
-        return !row.move().vacates() && !records.givers(row).isEmpty();
+        return !row.move().vacates() && records.hasGiver(row);
     }
 
     /** Returns a target, and then those that unfinished moves connect with it. */
@@ -52,7 +52,7 @@ public final class Handovers {
         Deque<TargetState> open = new ArrayDeque<>(List.of(first));
         for (TargetState row = open.poll(); row != null; row = open.poll()) {
             if (found.putIfAbsent(row.path(), row) == null) {
-                open.addAll(records.givers(row));
+                records.givers(row).forEach(open::add);
                 if (!found.containsKey(row.move().to())) {
                     Stream.ofNullable(taker(records, row)).forEach(open::add);
                 }
@@ -64,7 +64,7 @@ public final class Handovers {
     private static @Nullable TargetState taker(Records records, TargetState row) {
         TargetState taker =
                 row.move().to().isEmpty() ? null : records.pending(row.move().to());
-        return taker != null && records.givers(taker).contains(row) ? taker : null;
+        return taker != null && records.givers(taker).anyMatch(row::equals) ? taker : null;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.device;
 
+import io.revtree.internal.workflow.records.RecordIds;
 import com.google.protobuf.ByteString;
 import io.revtree.FaultKind;
 import io.revtree.InvalidPathException;
@@ -95,8 +96,7 @@ public final class Identities {
             });
             released.forEach(this::repeatOthers);
             concerned.stream()
-                    .filter(device ->
-                            claims.targets(Role.WANTS, device).findAny().isPresent())
+                    
                     .flatMap(device -> claims.targets(Role.LEAVES, device))
                     .forEach(this::handOver);
         }
@@ -125,11 +125,9 @@ public final class Identities {
         field.of(path, row.device().tried()).ifPresent(held::add);
         Set<String> called = new HashSet<>();
         if (row.call() instanceof CallState.Running open) {
-            called.addAll(
-                    open.commit().isEmpty()
-                            ? held
-                            : field.of(path, contents.apply(open.commit(), path)).stream()
-                                    .toList());
+            if (open.commit().isEmpty()) { called.addAll(held); }
+else if (open.commit().equals(RecordIds.bytes(head.commit().id()))) { wanted.ifPresent(called::add); }
+else { field.of(path, contents.apply(open.commit(), path)).ifPresent(called::add); }
         }
         held.addAll(called);
         boolean leaves = row.isRemoved() || row.move().vacates();
@@ -162,7 +160,7 @@ public final class Identities {
         }
         if (!heir.equals(path)
                 && !records.state(path).waits()
-                && records.givers(records.state(heir)).isEmpty()) {
+                && !records.hasGiver(records.state(heir))) {
             repeat.accept(heir);
             TargetState due = records.state(heir);
             due = due.after(new TargetEvent.MovedFrom(path, due.node().added(), leaver.since(), leaver.sinceTime()));

@@ -366,15 +366,13 @@ public final class Records {
     }
 
     /** Returns that path and any others with the same identity, except those whose removals have failed permanently. */
-    public List<TargetState> givers(TargetState row) {
-        return row.move().from().isEmpty()
-                ? List.of()
+    public Stream<TargetState> givers(TargetState row) { return row.move().from().isEmpty() ? Stream.empty()
                 : Stream.concat(Stream.of(row.move().from()), claims.atDeviceOf(row.path(), Claims.Role.LEAVES))
                         .distinct()
                         .map(this::state)
-                        .filter(giver -> giver.move().to().equals(row.path()) && !giver.waits())
-                        .toList();
-    }
+                        .filter(giver -> giver.move().to().equals(row.path()) && !giver.waits()); }
+
+public boolean hasGiver(TargetState row) { return givers(row).findAny().isPresent(); }
 
     public Sightings sightings() {
         return sightings;
@@ -386,7 +384,7 @@ public final class Records {
         }
         // The device of a move is still at its old path.
         return state.trouble().isAbsence()
-                        || givers(state).stream()
+                        || givers(state)
                                 .anyMatch(giver -> giver.trouble().isAbsence())
                 ? Carrier.Presence.ABSENT
                 : Carrier.Presence.PRESENT;
@@ -481,7 +479,7 @@ public final class Records {
 
     /** Nothing separates the two calls of a move. Once one of them has failed, a further change needs a wave again. */
     private boolean isMoving(TargetState row) {
-        boolean isHandedOver = !row.move().from().isEmpty() && givers(row).isEmpty();
+        boolean isHandedOver = !row.move().from().isEmpty() && !hasGiver(row);
         boolean hasBegun = row.trouble().attempts() > 0;
         return !row.trouble().isAbsence()
                 && (isHandedOver
