@@ -27,7 +27,10 @@ final class SimilarErrors {
             + "|[a-z]++[\\d-][a-z\\d-]*+(?:\\.[a-z\\d-]++){2,8}" // a host such as sw1.example.com
             + ")(?::\\d++)?");
 
-    private SimilarErrors() {}
+    /** A masked name with the domain and the port that follow it. */
+private static final Pattern MASKED_HOST = Pattern.compile(MASK + "++(?:(?:\\.[a-z\\d-]++){2,8})?(?::\\d++)?");
+
+private SimilarErrors() {}
 
     /** Returns the paths of each group, in the order of the given errors by path. */
     static Collection<List<String>> group(Map<String, String> errors) {
@@ -37,34 +40,49 @@ final class SimilarErrors {
         errors.forEach((path, error) -> {
             String plain = withoutAddresses.computeIfAbsent(
                     error, text -> ADDRESS.matcher(text).replaceAll(MASK));
-            List<String> both =
-                    Stream.of(withoutKeys(plain, path), plain).distinct().toList();
-            both.forEach(form -> counts.merge(form, 1, Integer::sum));
-            forms.put(path, both);
+            List<String> own = forms(plain, path);
+own.forEach(form -> counts.merge(form, 1, Integer::sum));
+forms.put(path, own);
         });
 
-        // The more common form wins, since "exit code 1" does not name the device with the key 1.
+        // The most common form wins, since "VLAN 1" does not name the device with the key 1.
         Map<String, List<String>> groups = new LinkedHashMap<>();
-        forms.forEach((path, both) -> groups.computeIfAbsent(
-                        Collections.max(both, Comparator.comparing(form -> counts.getOrDefault(form, 0))),
+        forms.forEach((path, own) -> groups.computeIfAbsent(
+                        Collections.max(own, Comparator.comparing(form -> counts.getOrDefault(form, 0))),
                         form -> new ArrayList<>())
                 .add(path));
         return groups.values();
     }
 
-    private static String withoutKeys(String error, String path) {
+    /** Returns an error without all keys of its path, without only the last one, and with all of them.  */
+    private static List<String> forms(String plain, String path) {
+        List<String> segments = ConfigPath.parse(path).segments();
+        List<String> last = segments.subList(Math.max(0, segments.size() - 1), segments.size());
+        return Stream.of(
+                        withoutKeys(plain, path, segments),
+                        withoutKeys(plain, path, last),
+                        plain)
+                .distinct()
+                .toList();
+    }
+
+    /** Longer keys go first, since the key of a host often contains that of its site. */
+    private static String withoutKeys(String error, String path, List<String> segments) {
+        List<String> keys = segments.stream()
+                .flatMap(segment -> Stream.of(segment.split(",", -1)))
+                .map(part -> ConfigPath.decode(part, path))
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
         String text = withoutWord(error, path);
-        for (String segment : ConfigPath.parse(path).segments()) {
-            for (String part : segment.split(",", -1)) {
-                text = withoutWord(text, ConfigPath.decode(part, path));
-            }
+        for (String key : keys) {
+            text = withoutWord(text, key);
         }
-        return text;
+        return MASKED_HOST.matcher(text).replaceAll(MASK);
     }
 
     private static String withoutWord(String text, String word) {
         return word.isEmpty() || !text.toLowerCase(Locale.ROOT).contains(word.toLowerCase(Locale.ROOT))
                 ? text
-                : text.replaceAll("(?i)(?<!\\p{Alnum})" + Pattern.quote(word) + "(?!\\p{Alnum})", MASK);
+                : text.replaceAll("(?i)(?<!\\p{Alnum}|^exit code )" + Pattern.quote(word) + "(?!\\p{Alnum})", MASK);
     }
 }

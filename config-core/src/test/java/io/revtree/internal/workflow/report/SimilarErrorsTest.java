@@ -27,4 +27,22 @@ class SimilarErrorsTest {
         assertThat(SimilarErrors.group(Map.of("/devices/1", one, "/devices/a%2Fb", other)))
                 .hasSize(groups);
     }
+
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /sites/x/hosts/x-ap1   | bad on x-ap1          | /sites/y/hosts/y-core  | bad on y-core
+            /sites/x-1/hosts/x     | bad on x in x-1       | /sites/y/hosts/b       | bad on b in y
+            /sites/x/hosts/hosts-1 | bad on hosts-1        | /sites/x/hosts/b       | bad on b
+            /links/a,a-2           | a to a-2 is down      | /links/b,c             | b to c is down
+            /racks/1/hosts/a       | exit code 1: a is bad | /racks/2/hosts/b       | exit code 1: b is bad
+            /sites/on/hosts/a      | bad on a              | /sites/x/hosts/b       | bad on b
+            /hosts/1               | exit code 1: 1 is bad | /hosts/2               | exit code 1: 2 is bad
+            /hosts/Core-a          | dial Core-a:22        | /hosts/b               | dial b:22
+            /hosts/core            | core.example.com down | /hosts/ap1             | ap1.example.com down
+            /hosts/a_10.0.0.1      | a_10.0.0.1 is bad     | /hosts/b               | b is bad
+            """)
+    void keysThatOverlapOtherWordsSplitNoGroup(String path, String error, String otherPath, String otherError) {
+        assertThat(SimilarErrors.group(Map.of(path, error, otherPath, otherError))).hasSize(1);
+    }
 }
