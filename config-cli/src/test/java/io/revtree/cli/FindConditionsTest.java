@@ -60,6 +60,8 @@ class FindConditionsTest {
             since>2020-01-01T00:00:00Z -> a
             hold>95s -> b
             mtu<1 -> a
+            name~^a$|^(.){8}-(.){4}-(.){4}-(.){4}-(.){12}$ -> a
+            name~^(b|-){1,63}([x-z]|-){0,63}([x-z]){0,6}$ -> b
             password!=null -> b
             """)
     void aConditionComparesByTheTypeOfItsField(String condition, String names) {

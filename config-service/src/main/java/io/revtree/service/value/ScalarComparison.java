@@ -23,11 +23,8 @@ final class ScalarComparison {
     private static final int EXPRESSION_CHARS_MAX = 1_000;
     private static final int INSTRUCTIONS_MAX = 2_000;
 
-    /** The bound for an estimate of the instructions, which errs on the high side. */
-    private static final int ESTIMATED_INSTRUCTIONS_MAX = 200_000;
-
-    /** The greatest count of a repetition, and the end of a group or a quotation before it. */
-    private static final Pattern REPETITION = Pattern.compile("([)E]?)\\{(?:\\d+,)?(\\d+),?}");
+    /** The greatest {@link ExpressionSize} that is compiled, to count its instructions. */
+private static final int SIZE_MAX = 50_000;
 
     private static final Set<String> TIMES = Set.of("google.protobuf.Timestamp", "google.protobuf.Duration");
 
@@ -63,11 +60,12 @@ final class ScalarComparison {
     }
 
     private static Predicate<NestedValue> matching(FieldAssignment wanted) {
-        try {
-            Pattern expression = isSmall(wanted.value()) ? Pattern.compile(wanted.value()) : null;
+        if (wanted.value().length() > EXPRESSION_CHARS_MAX) {
+throw RequestException.unfit(wanted.written() + ": the regular expression is too large; give at most " + EXPRESSION_CHARS_MAX + " characters");
+}
+try { Pattern expression = ExpressionSize.of(wanted.value()) <= SIZE_MAX ? Pattern.compile(wanted.value()) : null;
             if (expression == null || expression.programSize() > INSTRUCTIONS_MAX) {
-                throw RequestException.unfit(wanted.written() + ": the regular expression is too large; give at most "
-                        + EXPRESSION_CHARS_MAX + " characters, and write + or * for large counts");
+                throw RequestException.unfit(wanted.written() + ": the regular expression is too large with its repetitions written out; write + or * for large counts");
             }
             return found -> (!found.isFree() || found.element().isJsonPrimitive())
                     && expression.matcher(found.text()).find();
@@ -77,20 +75,7 @@ final class ScalarComparison {
         }
     }
 
-    /** Returns whether an expression is safe to compile. RE2/J writes nested repetitions out, without a bound. */
-    private static boolean isSmall(String expression) {
-        double nested = 1;
-        double flat = expression.length();
-        for (Matcher found = REPETITION.matcher(expression); flat < ESTIMATED_INSTRUCTIONS_MAX && found.find(); ) {
-            double count = Math.max(1, Double.parseDouble(found.group(2)));
-            if (found.group(1).isEmpty()) {
-                flat += count;
-            } else {
-                nested *= count;
-            }
-        }
-        return expression.length() <= EXPRESSION_CHARS_MAX && nested * flat <= ESTIMATED_INSTRUCTIONS_MAX;
-    }
+
 
     private static Predicate<NestedValue> ordering(FieldCondition condition, NestedValue place) {
         FieldAssignment wanted = condition.operands();
