@@ -96,7 +96,8 @@ public final class Migration {
     }
 
     /**
-     * Gives an old value of a field a new one. It also holds for the elements of a list, and the values of a map.
+     * Gives an old value of a field a new one. It also holds for the elements of a list, and the values of a map. Both texts become
+     * a part of the schema, which every reader sees.
      *
      * @param field the name as for {@link #drop}
      * @param from the old value as a text; an enum value by its name
