@@ -99,11 +99,11 @@ class NotifyTest {
                             .keySet());
             assertThat(data.get("link").getAsString()).isEqualTo(link);
             assertThat(inbox.first("/slack").json()).isEqualTo(JsonParser.parseString("""
-                    {"text": "Rollback on main: &lt;!channel&gt; *é* &amp; &lt;a|b&gt; c — anna; rolled back by anna (/devices/olt-1)",
+                    {"text": "`Rollback on main: &lt;!channel&gt; *é* &amp; &lt;a|b&gt; c — anna; rolled back by anna (/devices/olt-1)` %1$s",
                      "mrkdwn": false, "parse": "none", "unfurl_links": false, "unfurl_media": false,
                      "blocks": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
                        {"type": "text", "text": "Rollback on main: <!channel> *é* & <a|b> c — anna; rolled back by anna (/devices/olt-1) "},
-                       {"type": "link", "url": "%s", "text": "config.example"}]}]}]}""".formatted(link)));
+                       {"type": "link", "url": "%1$s", "text": "config.example"}]}]}]}""".formatted(link)));
         }
     }
 
@@ -135,6 +135,9 @@ class NotifyTest {
                   b: {url-file: missing, events: halt, paths: /devics/*, format: teams}
                   c/: {url:https://host/hunter2, secret:whsec_hunter2, event: halt}
                   d: {url: "https://u:hunter2@host", secret: x, secret-file: whsec_hunter2, events: []}
+                  e: {events: halt, paths-for: proposal}
+                  f: {events: halt, paths: /devices/*, paths-for: halt}
+                  g: {events: halt, paths: /devices/*, paths-for: proposal}
                 """);
         assertThatThrownBy(() -> TestServers.builder(root).notifications(file))
                 .hasMessageContainingAll(
@@ -152,7 +155,10 @@ class NotifyTest {
                         "did you mean events?",
                         ":6: a login in a URL",
                         "has both secret and",
-                        ":6: events is empty")
+                        ":6: events is empty",
+                        ":7: paths-for needs paths",
+                        ":8: a halt or a brake",
+                        ":9: paths-for names none")
                 .hasMessageNotContaining("hunter2");
     }
 

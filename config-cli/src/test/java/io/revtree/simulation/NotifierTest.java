@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -385,6 +386,55 @@ class NotifierTest {
             open(copy).remove("/devices/d1");
             pass(2);
             assertThat(ops.lines("title")).containsExactly("remove /devices/d1");
+        });
+    }
+
+    @Test
+    void aPauseBindsAllKindsAndAllServers() throws InterruptedException {
+        run(() -> {
+            List<Notifier> servers = List.of(serve(COMMIT, ROLLBACK), serve(COMMIT, ROLLBACK));
+            ops.status = event -> 429;
+            ops.pause = Duration.ofSeconds(60);
+            waiting().remove("/devices/d1");
+            root.confirmations().rollback(null);
+            pass(59);
+            assertThat(ops.attempts).hasSize(1);
+            assertThat(servers).anyMatch(NotifierTest::isFailing);
+
+            List<Long> nanos = new ArrayList<>();
+            ops.status = event -> {
+                nanos.add(scheduler.now());
+                return 204;
+            };
+            ops.pause = Duration.ofSeconds(1);
+            pass(10);
+            assertThat(ops.lines("type")).containsExactlyInAnyOrder("commit", "commit", "rollback");
+            assertThat(List.of(nanos.get(1) - nanos.get(0), nanos.get(2) - nanos.get(1)))
+                    .allMatch(gap -> gap >= ops.pause.toNanos());
+        });
+    }
+
+    @Test
+    void patternsSelectProposalsAndRollbacksOnlyOnRequest() throws InterruptedException {
+        run(() -> {
+            RecordingReceiver all = new RecordingReceiver();
+            Set<EventKind> kinds = Set.of(PROPOSAL, ROLLBACK);
+            Region own = root.head().region(List.of("/devices/d1/**"));
+            serve(store, new EventReceiver("ops", kinds, own, kinds, ops), new EventReceiver("all", kinds, own, all));
+            Proposals proposals = new RootService(root, false).as("bob").proposals();
+            for (String id : List.of("d1", "d2")) {
+                waiting().remove("/devices/" + id);
+                root.confirmations().rollback(null);
+                root.branch("bad-" + id, "main").remove("/devices/" + id);
+                proposals.reject(proposals.propose("bad-" + id, null, id, null).id(), "no");
+                root.branch(id, "main").remove("/devices/" + id);
+                long proposal = proposals.propose(id, null, id, null).id();
+                pass(3);
+                proposals.land(proposal, null, 0);
+            }
+            pass(3);
+            assertThat(ops.lines("paths")).hasSize(5).containsOnly("[/devices/d1]");
+            assertThat(all.events).hasSize(10);
         });
     }
 }

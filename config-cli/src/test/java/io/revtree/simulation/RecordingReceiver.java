@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.revtree.service.notify.EventReceiver;
 import io.revtree.service.notify.Notification;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -18,9 +19,10 @@ final class RecordingReceiver implements EventReceiver.Endpoint {
 
     final List<String> attempts = new ArrayList<>();
     ToIntFunction<JsonObject> status = event -> 204;
+    Duration pause = Duration.ZERO;
 
     @Override
-    public int send(String id, Notification event) {
+    public EventReceiver.Answer send(String id, Notification event) {
         JsonObject json = event.toJson(URI.create("https://page"));
         JsonObject data = json.getAsJsonObject("data");
         data.add("type", json.get("type"));
@@ -30,7 +32,7 @@ final class RecordingReceiver implements EventReceiver.Endpoint {
         if (answer == 204) {
             events.add(data);
         }
-        return answer;
+        return new EventReceiver.Answer(answer, pause);
     }
 
     /** Returns some members of each event, as a line. */

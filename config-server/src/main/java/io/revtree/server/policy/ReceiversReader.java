@@ -27,7 +27,7 @@ public final class ReceiversReader {
 
     private static final String RECEIVER = "{url-file: ops.url, secret-file: ops.secret, events: [rollback]}";
     private static final List<String> KEYS =
-            List.of("url-file", "url", "secret-file", "secret", "events", "paths", "format");
+            List.of("url-file", "url", "secret-file", "secret", "events", "paths", "paths-for", "format");
     private static final List<String> FILE_KEYS = List.of("page", "receivers");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
@@ -104,9 +104,7 @@ public final class ReceiversReader {
                 ? List.of()
                 : Value.each(events.atLeastOne("name a kind, or remove the receiver"), ReceiversReader::kind);
         Value paths = keys.get("paths");
-        if (paths != null && !kinds.contains(EventKind.COMMIT)) {
-            paths.refuse("paths selects only commits; add commit to events, or remove paths");
-        }
+        Set<EventKind> filtered = filtered(paths, keys.get("paths-for"), kinds);
         Region region = paths == null
                 ? Region.ALL
                 : patterns.region(
@@ -116,8 +114,30 @@ public final class ReceiversReader {
                     name,
                     Set.copyOf(kinds),
                     region,
+                    filtered,
                     new Webhook(url, secrets == null ? List.of() : secrets, isSlack, page, TIMEOUT)));
         }
+    }
+
+    /** Returns the kinds of events that the paths select. */
+    private static Set<EventKind> filtered(@Nullable Value paths, @Nullable Value named, List<EventKind> events) {
+        if (named == null) {
+            if (paths != null && !events.contains(EventKind.COMMIT)) {
+                paths.refuse(
+                        "paths selects only commits by default; add commit to events, or add paths-for: [proposal, rollback]");
+            }
+            return Set.of(EventKind.COMMIT);
+        }
+        List<EventKind> kinds = Value.each(named.atLeastOne("name a kind, or remove it"), ReceiversReader::kind);
+        if (paths == null) {
+            named.refuse("paths-for needs paths; add patterns, or remove it");
+        } else if (kinds.contains(EventKind.HALT) || kinds.contains(EventKind.BRAKE)) {
+            named.refuse(
+                    "a halt or a brake also holds back targets that it does not name; write commit, proposal or rollback");
+        } else if (!kinds.isEmpty() && kinds.stream().noneMatch(events::contains)) {
+            named.refuse("paths-for names none of the receiver's events; name one, or remove it with paths");
+        }
+        return Set.copyOf(kinds);
     }
 
     /** Returns the value of {@code KEY}, or that in the file {@code KEY-file}; null if it is absent or has a problem. */

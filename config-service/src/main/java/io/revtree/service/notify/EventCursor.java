@@ -39,6 +39,7 @@ final class EventCursor {
 
     private final EventRecords records;
     private final EventReceiver receiver;
+    private final EventSender sender;
     private final EventKind kind;
     private final EventSource source;
     private final String name;
@@ -51,18 +52,19 @@ final class EventCursor {
     private boolean isGone;
 
     /** Creates the cursor, and stores the present as its position unless it has one. */
-    EventCursor(ConfigRoot root, EventRecords records, EventReceiver receiver, EventKind kind) {
+    EventCursor(ConfigRoot root, EventRecords records, EventReceiver receiver, EventSender sender, EventKind kind) {
         this.records = records;
         this.receiver = receiver;
+        this.sender = sender;
         this.kind = kind;
         this.storeId = root.storeId();
         // Servers of several branches may share a file. The name of a branch can be too long for the ref.
         this.name = receiver.name() + "/" + kind.word() + (kind == EventKind.COMMIT ? "-" + uuid(root.name()) : "");
         this.source = switch (kind) {
             case HALT, BRAKE -> new AlarmEvents(root, records, kind);
-            case ROLLBACK -> new RollbackEvents(root, records);
-            case PROPOSAL -> new ProposalEvents(root, records);
-            case COMMIT -> new CommitEvents(root, records, receiver.paths());
+            case ROLLBACK -> new RollbackEvents(root, records, receiver.pathsOf(kind));
+            case PROPOSAL -> new ProposalEvents(root, records, receiver.pathsOf(kind));
+            case COMMIT -> new CommitEvents(root, records, receiver.pathsOf(kind));
         };
         load();
     }
@@ -79,9 +81,9 @@ final class EventCursor {
     /**
      * Delivers the next events, unless a backoff lasts. Returns whether the position has moved.
      *
-     * @param holdsLease is only asked if there is work
+     * @param maySend waits for the end of the receiver's pause, and returns whether this process has the lease; it is only asked if there is work
      */
-    boolean advance(BooleanSupplier holdsLease) {
+    boolean advance(BooleanSupplier maySend) {
         if (isFailing() && SystemCalls.nanoTime() - nextTryNanos < 0) {
             return false;
         }
@@ -93,25 +95,23 @@ final class EventCursor {
                 return false;
             }
             // The last holder of the lease may have moved the position since it was read.
-            return holdsLease.getAsBoolean()
-                    && Arrays.equals(stored, records.position(name))
-                    && take(steps, holdsLease);
+            return maySend.getAsBoolean() && Arrays.equals(stored, records.position(name)) && take(steps, maySend);
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             failed(e);
             return false;
         }
     }
 
-    private boolean take(List<Advance> steps, BooleanSupplier holdsLease) throws IOException {
+    private boolean take(List<Advance> steps, BooleanSupplier maySend) throws IOException {
         long began = SystemCalls.nanoTime();
         for (int i = 0; ; i++) {
             Advance step = steps.get(i);
             Notification event = step.event().get();
-            if (!holdsLease.getAsBoolean()) {
+            if (!maySend.getAsBoolean()) {
                 return false;
             }
             if (event != null) {
-                deliver(step.key(), event);
+                deliver(step.key(), event, maySend);
             }
             boolean isLast = i == steps.size() - 1 || SystemCalls.nanoTime() - began > TURN_NANOS;
             if ((event != null || isLast) && !save(step.position())) {
@@ -124,19 +124,17 @@ final class EventCursor {
     }
 
     /** An event that is refused again and again is given up only if the receiver accepts a gap, so a wrong secret or URL loses nothing. */
-    private void deliver(String key, Notification event) throws IOException {
-        int status = receiver.endpoint().send(id(key), event);
+    private void deliver(String key, Notification event, BooleanSupplier maySend) throws IOException {
+        int status = sender.send(id(key), event);
         if (status / 100 == 2) {
             return;
         }
         isGone = status == GONE;
-        if (!isGone && !BUSY.contains(status) && ++refusals >= REFUSALS_MAX) {
+        if (!isGone && !BUSY.contains(status) && ++refusals >= REFUSALS_MAX && maySend.getAsBoolean()) {
             String reason = "the event " + id(key) + " was refused with status " + status;
-            if (receiver.endpoint()
-                                    .send(
-                                            id("refused " + key),
-                                            Notification.gap(
-                                                    kind, records.clock().instant(), reason))
+            if (sender.send(
+                                    id("refused " + key),
+                                    Notification.gap(kind, records.clock().instant(), reason))
                             / 100
                     == 2) {
                 LOG.warn("the receiver {} has a gap: {}", receiver.name(), reason);

@@ -3,7 +3,6 @@ package io.revtree.service.notify;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import java.net.URI;
 import java.time.Instant;
@@ -82,6 +81,10 @@ public final class Notification {
         return with("count", count);
     }
 
+    Notification from(EventOrigin origin) {
+        return with("tree", origin.tree()).with("store", origin.store()).with("server", origin.server());
+    }
+
     /** Says that the counts are lower bounds. */
     void markTruncated() {
         data.addProperty("truncated", true);
@@ -105,25 +108,20 @@ public final class Notification {
         return json;
     }
 
-    /**
-     * Returns a message for Slack. Its markup has no escape for emphasis, so the line is a literal element of a rich text block. The
-     * member {@code text} is for push notifications.
-     */
+    /** Returns the event as one line for a chat. */
     JsonObject toSlack(URI page) {
-        String line = heading + part(": ", "title") + part(" — ", "author") + part("; ", "reason") + pathsInLine();
-        JsonObject text = element("text", "text", new JsonPrimitive(line + " "));
-        JsonObject link = element("link", "url", new JsonPrimitive(page + route));
-        link.addProperty("text", page.getHost());
-        JsonObject section = element("rich_text_section", "elements", array(text, link));
-        JsonObject message = new JsonObject();
-        message.addProperty(
-                "text", line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
-        message.addProperty("mrkdwn", false);
-        message.addProperty("parse", "none");
-        message.addProperty("unfurl_links", false);
-        message.addProperty("unfurl_media", false);
-        message.add("blocks", array(element("rich_text", "elements", array(section))));
-        return message;
+        String tree = data.has("tree") ? part("[", "tree") + "] " : "";
+        String origin = part(" from ", "store") + part(" via ", "server");
+        return SlackMessage.of(
+                tree
+                        + heading
+                        + part(": ", "title")
+                        + part(" — ", "author")
+                        + part("; ", "reason")
+                        + pathsInLine()
+                        + (origin.isEmpty() ? "" : " ·" + origin),
+                page,
+                route);
     }
 
     private String part(String separator, String member) {
@@ -141,18 +139,5 @@ public final class Notification {
         long more = data.get("count").getAsLong() - shown.size();
         return " (" + String.join(", ", shown)
                 + (more > 0 ? (data.has("truncated") ? " and over " : " and ") + more + " more)" : ")");
-    }
-
-    private static JsonObject element(String type, String member, JsonElement value) {
-        JsonObject element = new JsonObject();
-        element.addProperty("type", type);
-        element.add(member, value);
-        return element;
-    }
-
-    private static JsonArray array(JsonObject... elements) {
-        JsonArray array = new JsonArray();
-        List.of(elements).forEach(array::add);
-        return array;
     }
 }

@@ -14,18 +14,23 @@ public final class Notifier implements AutoCloseable {
 
     private final List<ReceiverLoop> loops;
 
+    /** Creates a notifier whose events do not name their origin. */
+    public Notifier(ConfigRoot root, List<EventReceiver> receivers) {
+        this(root, receivers, new EventOrigin("", "", ""));
+    }
+
     /**
      * Stores the positions of new receivers, which thus hear of everything that happens after this call.
      *
      * @throws UnreadableTreeException if the tree has format version 1
      */
-    public Notifier(ConfigRoot root, List<EventReceiver> receivers) {
+    public Notifier(ConfigRoot root, List<EventReceiver> receivers, EventOrigin origin) {
         if (!receivers.isEmpty() && !root.proposalRecords().areSupported()) {
             throw new UnreadableTreeException(
                     "notifications need format version 2, and the tree has version 1; run revtree upgrade");
         }
         loops = receivers.stream()
-                .map(receiver -> new ReceiverLoop(root, Bridge.CORE.events(root), receiver))
+                .map(receiver -> new ReceiverLoop(root, Bridge.CORE.events(root), receiver, origin))
                 .toList();
     }
 

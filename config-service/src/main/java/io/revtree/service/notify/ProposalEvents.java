@@ -12,12 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The beginnings and ends of proposals. A position has the serial number of an ended proposal, and the ids and times of the announced
  * open ones, since proposals do not open in the order of their ids.
  */
-record ProposalEvents(ConfigRoot root, EventRecords records) implements EventSource {
+record ProposalEvents(ConfigRoot root, EventRecords records, Region paths) implements EventSource {
 
     @Override
     public Map<String, Long> present() {
@@ -74,23 +75,22 @@ record ProposalEvents(ConfigRoot root, EventRecords records) implements EventSou
         }
     }
 
-    private Notification end(Entry entry, Instant now) {
+    private @Nullable Notification end(Entry entry, Instant now) {
         String verb = entry.getState() == Entry.State.LANDED ? "landed" : "rejected";
-        return event(entry, verb, now)
-                .with("reason", verb + " by " + entry.getEndedBy())
-                .with("commit", entry.getCommit());
+        Notification event = event(entry, verb, now);
+        return event == null
+                ? null
+                : event.with("reason", verb + " by " + entry.getEndedBy()).with("commit", entry.getCommit());
     }
 
-    private Notification event(Entry entry, String verb, Instant time) {
+    private @Nullable Notification event(Entry entry, String verb, Instant time) {
         Notification event = new Notification(
                         "proposal." + verb, time, "Proposal " + id(entry) + " " + verb, "/proposals/" + id(entry))
                 .with("proposal", entry.getId())
                 .with("branch", entry.getInto())
                 .with("author", entry.getProposer())
                 .with("title", entry.getTitle());
-        if (!entry.getBase().isEmpty() && !entry.getHead().isEmpty()) {
-            ChangeCounter.describe(root, entry.getBase(), entry.getHead(), Region.ALL, event);
-        }
-        return event;
+        boolean isUnknown = entry.getBase().isEmpty() || entry.getHead().isEmpty();
+        return isUnknown || ChangeCounter.describe(root, entry.getBase(), entry.getHead(), paths, event) ? event : null;
     }
 }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The thread that serves one receiver. It holds the receiver's lease only around its work. So idle servers write nothing, and during a
- * long backoff another server tries, which may have a better route. Thread-safe.
+ * long backoff another server tries, which may have a better route. It keeps the lease during a pause that the receiver has
+ * asked for, which thus binds all servers. Thread-safe.
  */
 final class ReceiverLoop {
 
@@ -22,6 +23,7 @@ final class ReceiverLoop {
 
     private final EventRecords records;
     private final String name;
+    private final EventSender sender;
     private final List<EventCursor> cursors;
     private final Thread thread;
     private volatile boolean stopping;
@@ -33,12 +35,13 @@ final class ReceiverLoop {
     private long neededNanos;
     private @Nullable Registration hints;
 
-    ReceiverLoop(ConfigRoot root, EventRecords records, EventReceiver receiver) {
+    ReceiverLoop(ConfigRoot root, EventRecords records, EventReceiver receiver, EventOrigin origin) {
         this.records = records;
         this.name = receiver.name();
+        this.sender = new EventSender(receiver.endpoint(), origin);
         this.cursors = receiver.kinds().stream()
                 .sorted()
-                .map(kind -> new EventCursor(root, records, receiver, kind))
+                .map(kind -> new EventCursor(root, records, receiver, sender, kind))
                 .toList();
         this.thread = SystemCalls.daemon(this::run, "revtree-notify-" + name);
     }
@@ -74,7 +77,7 @@ final class ReceiverLoop {
                 clearHint();
                 boolean hasMoved = false;
                 for (EventCursor cursor : cursors) {
-                    hasMoved |= !stopping && cursor.advance(this::holdsLease);
+                    hasMoved |= !stopping && cursor.advance(this::maySend);
                     isFailing = cursors.stream().anyMatch(EventCursor::isFailing)
                             || (lease != null && lease.problem() != null);
                     if (cursor.isGone()) {
@@ -82,7 +85,8 @@ final class ReceiverLoop {
                     }
                 }
                 if (!hasMoved && !stopping) {
-                    if ((SystemCalls.nanoTime() - neededNanos) / IDLE_POLLS_MAX > pollNanos) {
+                    if ((SystemCalls.nanoTime() - neededNanos) / IDLE_POLLS_MAX > pollNanos
+                            && sender.pauseNanos() == 0) {
                         release();
                     }
                     pause(pollNanos);
@@ -116,7 +120,10 @@ final class ReceiverLoop {
         } while (++polls < IDLE_POLLS_MAX && !isHinted && !stopping && !isFailing && lease == null);
     }
 
-    private boolean holdsLease() {
+    private boolean maySend() {
+        while (!stopping && sender.pauseNanos() > 0) {
+            SystemCalls.parkNanos(this, sender.pauseNanos());
+        }
         neededNanos = SystemCalls.nanoTime();
         if (lease == null) {
             lease = records.lease(name, () -> SystemCalls.unpark(thread));

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The rollbacks of commits with a deadline, on all branches. A position is the serial number of an ended deadline. */
-record RollbackEvents(ConfigRoot root, EventRecords records) implements EventSource {
+record RollbackEvents(ConfigRoot root, EventRecords records, Region paths) implements EventSource {
 
     @Override
     public Map<String, Long> present() {
@@ -52,7 +52,6 @@ record RollbackEvents(ConfigRoot root, EventRecords records) implements EventSou
                         "reason",
                         entry.getReason()
                                 + (entry.getFailedTarget().isEmpty() ? "" : " at " + entry.getFailedTarget()));
-        ChangeCounter.describe(root, Notification.hex(entry.getHead()), commit, Region.ALL, event);
-        return event;
+        return ChangeCounter.describe(root, Notification.hex(entry.getHead()), commit, paths, event) ? event : null;
     }
 }

@@ -2,6 +2,7 @@ package io.revtree.service.notify;
 
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.service.net.HttpsProxy;
+import io.revtree.service.notify.EventReceiver.Answer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -39,6 +40,12 @@ public record Webhook(URI url, List<SecretKey> keys, boolean isSlack, URI page, 
     private static final String HMAC = "HmacSHA256";
     private static final String PREFIX = "whsec_";
 
+    /** A wrong header must not silence alarms for long. */
+    private static final long PAUSE_SECONDS_MAX = 15 * 60;
+
+    /** Slack allows one message a second. */
+    private static final long SLACK_PAUSE_SECONDS = 1;
+
     /** Parses a secret, or throws an {@link IllegalArgumentException} that does not quote it. */
     public static SecretKey key(String secret) {
         try {
@@ -55,11 +62,11 @@ public record Webhook(URI url, List<SecretKey> keys, boolean isSlack, URI page, 
     }
 
     @Override
-    public int send(String id, Notification event) throws IOException {
+    public Answer send(String id, Notification event) throws IOException {
         String body = (isSlack ? event.toSlack(page) : event.toJson(page)).toString();
         AtomicReference<@Nullable HttpURLConnection> connection = new AtomicReference<>();
         // The timeouts of a connection bound neither the search for a host nor an answer that trickles.
-        FutureTask<Integer> exchange = new FutureTask<>(() -> post(id, body, connection::set));
+        FutureTask<Answer> exchange = new FutureTask<>(() -> post(id, body, connection::set));
         SystemCalls.daemon(exchange, "revtree-webhook").start();
         try {
             return exchange.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -76,8 +83,8 @@ public record Webhook(URI url, List<SecretKey> keys, boolean isSlack, URI page, 
         }
     }
 
-    /** Returns the status of the answer, whose body is never read. */
-    private int post(String id, String body, Consumer<HttpURLConnection> opened)
+    /** Returns the answer, whose body is never read. */
+    private Answer post(String id, String body, Consumer<HttpURLConnection> opened)
             throws IOException, GeneralSecurityException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         String timestamp = String.valueOf(Instant.now().getEpochSecond());
@@ -106,7 +113,19 @@ public record Webhook(URI url, List<SecretKey> keys, boolean isSlack, URI page, 
         try (OutputStream out = http.getOutputStream()) {
             out.write(bytes);
         }
-        return http.getResponseCode();
+        int status = http.getResponseCode();
+        long seconds = status / 100 == 2 ? 0 : Math.min(retryAfterSeconds(http), PAUSE_SECONDS_MAX);
+        return new Answer(status, Duration.ofSeconds(Math.max(seconds, isSlack ? SLACK_PAUSE_SECONDS : 0)));
+    }
+
+    /** A date counts by the receiver's own clock, if it tells that. The result is not positive for a missing or malformed header. */
+    private static long retryAfterSeconds(HttpURLConnection http) {
+        String header = http.getHeaderField("Retry-After");
+        if (header != null && header.matches("\\d+(\\.\\d+)?")) {
+            return (long) Math.ceil(Double.parseDouble(header));
+        }
+        long nowMillis = http.getHeaderFieldDate("Date", Instant.now().toEpochMilli());
+        return (long) Math.ceil((http.getHeaderFieldDate("Retry-After", nowMillis) - nowMillis) / 1000.0);
     }
 
     private String signatures(String content) throws GeneralSecurityException {
