@@ -90,7 +90,9 @@ class PageDeadlinesIT {
                 network.root.confirmations().rollback("main");
             }
             browser.go("/tree/");
+            browser.find(".deadlines a", "See them in Overview").click();
             browser.find("button[aria-label='Dismiss: First']").click();
+            browser.go("/tree/");
             browser.reload();
             assertThat(browser.find(".deadlines section", "Second").getText())
                     .contains("Taken back")
@@ -114,6 +116,33 @@ class PageDeadlinesIT {
             browser.preview();
             browser.find("dialog button.main").click();
             browser.find(".toast", "only if “Try” is confirmed");
+        }
+    }
+
+    @Test
+    void manyRollbacksTakeOneLineAndHideNoWaitingCommit() throws IOException {
+        try (ServedNetwork network = new ServedNetwork();
+                Browser browser = Browser.open(network.server)) {
+            CommitOptions waiting = CommitOptions.standard().confirmWithin(Duration.ofHours(2));
+            for (int i = 0; i < 4; i++) {
+                network.root.with(waiting).remove("/devices/olt-01");
+                network.root.confirmations().rollback("main");
+            }
+            browser.resize(1360, 600);
+            browser.go("/tree/devices/olt-02");
+            browser.find(".deadline", "4 commits were taken back");
+            assertThat(browser.all(".deadline")).hasSize(1);
+            assertThat(browser.violations()).isEmpty();
+            PagePicturesIT.take(browser, "rollbacks.png");
+
+            network.root.with(waiting.message("Mine")).remove("/devices/olt-01");
+            browser.reload();
+            browser.find(".deadline button", "Take back").click();
+            browser.find(".rolled-back", "Mine");
+            browser.find(".deadline button", "Dismiss all").click();
+            browser.reload();
+            browser.find(".rolled-back", "Mine");
+            assertThat(browser.all(".deadline")).hasSize(1);
         }
     }
 }

@@ -10,6 +10,7 @@ import io.revtree.service.Proposal;
 import io.revtree.service.access.Grant;
 import io.revtree.service.root.RootService;
 import io.revtree.status.Deadline;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -99,6 +100,29 @@ class PageOverviewIT {
                 rita.reload();
                 assertThat(rita.find(".failure", "Cause unknown").getText()).doesNotContain("refuses");
             }
+        }
+    }
+
+    @Test
+    void aLandedChangeNamesItsProposer() throws IOException {
+        try (ServedNetwork network = new ServedNetwork(
+                        ServedNetwork.memory(),
+                        store -> ConfigRoot.create(store, FailingFleet.network(3)),
+                        builder -> builder.withoutLogin("Anna"));
+                Browser browser = Browser.open(network.server);
+                Reconciler push = new FailingFleet(network.root).start(builder -> builder)) {
+            network.root.branch("draft", "main").setField(FailingFleet.path(1), "vlan", 4010);
+            RootService service = new RootService(network.root, false);
+            Proposal proposal = service.as("Ben")
+                    .proposals()
+                    .propose("draft", null, "Renumber", new Deadline(Duration.ofHours(1), null));
+            var unused = service.as("Olga").proposals().land(proposal.id(), null, 0);
+
+            browser.resize(1360, 700);
+            browser.go("/overview");
+            assertThat(browser.find(".failure", push.name()).getText()).contains("proposed by Ben, landed by Olga");
+            browser.find(".deadline", "proposed by Ben, landed by Olga");
+            PagePicturesIT.take(browser, "proposer.png");
         }
     }
 }

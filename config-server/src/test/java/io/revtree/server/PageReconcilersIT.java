@@ -340,4 +340,28 @@ class PageReconcilersIT {
             browser.find(".facts .mark", "absent");
         }
     }
+
+    @Test
+    void anAppliedTargetIsListedIfItIsAbsent() throws Exception {
+        try (Reconciler push = start();
+                Browser browser = Browser.open(network.server)) {
+            logIn(browser, Role.READ, "/reconcilers?name=" + push.name());
+            browser.find(".counts", "3 of 3 applied");
+            // A server misses no agent in its first 90 seconds, so the answers are edited.
+            browser.run("""
+                    const {fetch} = window;
+                    window.fetch = async (...request) => {
+                      const answer = await fetch(...request);
+                      if (!answer.url.includes('/v1/reconcilers')) return answer;
+                      const body = await answer.json();
+                      for (const item of body.items) item.absent = item.name ? 1 : item.path.endsWith('olt-02');
+                      return Response.json(body);
+                    };""");
+
+            assertThat(browser.find(".pending-targets", SECOND).getText())
+                    .contains("applied", "absent")
+                    .doesNotContain(FIRST);
+            assertThat(browser.violations()).isEmpty();
+        }
+    }
 }

@@ -7,6 +7,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
 import io.revtree.examples.access.Note;
+import io.revtree.examples.access.Port;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Protection;
@@ -308,6 +309,56 @@ class PageTableIT {
             assertThat(download(browser)).containsExactly("id,vlan", "d-00147,148", "d-00141,142");
             browser.go("/find?text=model=spine");
             assertThat(download(browser)).hasSize(31);
+        }
+    }
+
+    @Test
+    void longPathsShowAllThatTellsThemApart() throws IOException {
+        try (ServedNetwork network = fleet(0);
+                Browser browser = Browser.open(network.server)) {
+            String site = "friedrichshain-samariterkirche-north-tower-";
+            for (String id : List.of(site + "core", site + site + "ap1")) {
+                network.root.add(
+                        "/devices",
+                        Device.newBuilder()
+                                .setId(id)
+                                .addPorts(Port.newBuilder().setPortNo(1).setLabel("uplink"))
+                                .addPorts(Port.newBuilder().setPortNo(2))
+                                .build());
+            }
+            browser.resize(1360, 600);
+            browser.go("/find?text=/devices/*/ports/*");
+
+            assertThat(keys(browser)).hasSize(4).contains("…/" + site + "core/…/1");
+            assertThat(
+                            browser.run(
+                                    "return String([...document.querySelectorAll('.rows .item')].some((a) => a.scrollWidth > a.clientWidth))"))
+                    .isEqualTo("false");
+            PagePicturesIT.take(browser, "paths.png");
+            tick(browser, "/devices/" + site + "core/ports/1");
+        }
+    }
+
+    @Test
+    void theElementsOfListsDoNotCrowdOutPlainFields() {
+        try (ServedNetwork network = PageSchema.serve();
+                Browser browser = Browser.open(network.server)) {
+            for (int i = 1; i <= 3; i++) {
+                String cable =
+                        "{'id':'c#','length':#,'vendor':'acme','elements':'copper','spares':[{'item':1#},{'item':2#},{'item':3#}]}";
+                assertThat(network.send(
+                                        "POST",
+                                        "/v1/tree/cables",
+                                        "application/json",
+                                        cable.replace('\'', '"').replace("#", String.valueOf(i)))
+                                .statusCode())
+                        .isLessThan(300);
+            }
+            browser.go("/tree/cables");
+
+            assertThat(browser.all(".rows thead a"))
+                    .map(WebElement::getText)
+                    .containsExactly("length", "elements", "vendor");
         }
     }
 }

@@ -4,7 +4,7 @@ import {isSealed} from './sealed.js';
 
 const DEFAULTS = 7;
 
-/** A nested value that is equal in all children only fills a table up to this number of columns. */
+/** An element of a list, or a nested value that is equal in all children, only fills a table up to this number of columns. */
 const FILLED = 3;
 
 /** The characters that the default columns may take together, so that they fit a desktop's window. */
@@ -123,6 +123,10 @@ export function defaultColumns(place, items, titleOf) {
       const width = Math.min(Math.max(length, heading(column, []).length), 26) + 3;
       const distinct = new Set(values).size;
       const depth = stepsOf(column).length - 1;
+      // The third elements of two lists rarely have anything to do with each other.
+      const positions = stepsOf(column).filter((_, i, steps) =>
+        items.some(({value}) => Array.isArray(steps.slice(0, i).reduce(member, value))),
+      );
       const score =
         (3 * values.length) / items.length +
         Math.min(3, (3 * Math.log(distinct)) / Math.log(Math.min(items.length, 8)) || 0) +
@@ -133,14 +137,16 @@ export function defaultColumns(place, items, titleOf) {
         column,
         score,
         width,
-        isUseful: !repeats && field?.type !== 'bytes' && !values.some(isSealed),
-        isFiller: distinct === 1 && depth > 1,
+        isInList: positions.length > 0,
+        isUseful:
+          !repeats && positions.every((step) => step === '0') && field?.type !== 'bytes' && !values.some(isSealed),
+        isFiller: positions.length > 0 || (distinct === 1 && depth > 1),
       };
     })
     .filter(({isUseful}) => isUseful);
   const chosen = new Set();
   let room = WIDTH;
-  for (const one of [...rated].sort((a, b) => b.score - a.score)) {
+  for (const one of [...rated].sort((a, b) => Number(a.isInList) - Number(b.isInList) || b.score - a.score)) {
     if (chosen.size >= (one.isFiller ? FILLED : DEFAULTS) || one.width > room) continue;
     chosen.add(one);
     room -= one.width;

@@ -2,6 +2,7 @@
 import {html, nothing, render} from '../lit/lit-html.js';
 import {candidates, defaultColumns, fullName, heading, labelOf, valueAt} from '../data/columns.js';
 import {isSealed} from '../data/sealed.js';
+import {shortPaths} from '../data/short-paths.js';
 import {distinct, number} from '../data/texts.js';
 import {asProblem, get, postForFile, REFUSALS, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
@@ -211,14 +212,18 @@ function grid(table) {
       ${table.canSort ? html`<a href=${table.href({sort: next})}>${name}</a>` : name}
     </th>`;
   };
-  /** @param {FoundItem} item */
-  const row = ({path, value}) => {
+  const shown = container ? paths.map(places.title) : shortPaths(paths);
+  /** @type {(item: FoundItem, index: number) => unknown} */
+  const row = ({path, value}, index) => {
     const name = container ? places.title(path) : path;
     return html`<tr>
       <th scope="row">
-        ${box(`Select ${name}`, [path])}<a class="item" href=${places.href(path, at)}
+        ${box(`Select ${name}`, [path])}<a
+          class="item ${hasKeys ? 'whole' : ''}"
+          title=${path}
+          href=${places.href(path, at)}
           >${hasKeys ? nothing : html`<span class="position">${name}</span> `}<bdi
-            >${hasKeys ? name : labelOf(value)}</bdi
+            >${hasKeys ? shown[index] : labelOf(value)}</bdi
           ></a
         >
       </th>

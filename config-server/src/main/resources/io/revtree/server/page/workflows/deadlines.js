@@ -6,6 +6,7 @@ import {asProblem, ifFound, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {element, refocus} from '../widgets/dom.js';
 import '../widgets/keyed-list.js';
+import {byline, proposerOf} from './byline.js';
 import {dismiss, isDismissed} from './dismissed.js';
 import {drawAll} from './status.js';
 
@@ -31,6 +32,7 @@ const TICK_MILLIS = 250;
  * @property {Deadline} status
  * @property {number} since the monotonic time from which the status counts
  * @property {string} [fault] why the user's last decision failed
+ * @property {string} [watchedAt] the view in which the user saw it change
  */
 
 /**
@@ -44,6 +46,12 @@ const rows = new Map();
  * @type {Deadline[] | null}
  */
 let recent = null;
+
+/**
+ * The proposers of the listed landings, by their commits.
+ * @type {Map<string, string | undefined>}
+ */
+let proposers = new Map();
 
 let drawnNews = '';
 let isFollowing = false;
@@ -98,6 +106,7 @@ function learn(status, since) {
     status: {may_decide: known?.status.may_decide, ...status},
     since,
     fault: known?.status.state === status.state ? known.fault : '',
+    watchedAt: known && location.pathname,
   });
   if (hasEnded(status)) {
     news = `${nameOf(status)}: ${outcome(status)}`;
@@ -121,6 +130,22 @@ export function track(status) {
   section?.scrollTo(0, section.scrollHeight); // its row is the last
 }
 
+/** Reads the commit of each new landing. A row does without a proposer whose commit is pruned or cannot be read. */
+async function readProposers() {
+  /** @type {typeof proposers} */
+  const found = new Map();
+  for (const {commit, subject} of [...(recent ?? []), ...[...rows.values()].map(({status}) => status)]) {
+    if (found.has(commit) || !/\(proposal \d+\)$/.test(subject ?? '')) continue;
+    found.set(
+      commit,
+      proposers.has(commit)
+        ? proposers.get(commit)
+        : await ask('GET', `/v1/commits/${commit}?changes=0`).then(proposerOf, () => undefined),
+    );
+  }
+  proposers = found;
+}
+
 async function poll() {
   const began = performance.now();
   [isPolling, lastPoll] = [true, began];
@@ -136,6 +161,7 @@ async function poll() {
       else rows.delete(status.commit);
     }
     isUnreachable = false;
+    await readProposers();
   } catch (problem) {
     asProblem(problem);
     isUnreachable = true;
@@ -234,6 +260,15 @@ function verdict(row) {
   }
 }
 
+/** @param {string[]} commits */
+function dismissAll(commits) {
+  for (const commit of commits) {
+    dismiss(commit);
+    rows.delete(commit);
+  }
+  draw();
+}
+
 /** @param {Deadline} status */
 function actions(status) {
   const {commit, state, result} = status;
@@ -242,15 +277,7 @@ function actions(status) {
     html`<button class=${kind} aria-label="${text}: ${nameOf(status)}" @click=${run}>${text}</button>`;
   if (hasEnded(status)) {
     return html`${state === 'TAKEN_BACK' && result ? html`<a href=${places.link(`/commit/${result}`)}>See what went back</a>` : nothing}
-    ${
-      rows.has(commit)
-        ? button('Dismiss', '', () => {
-            dismiss(commit);
-            rows.delete(commit);
-            draw();
-          })
-        : nothing
-    }`;
+    ${rows.has(commit) ? button('Dismiss', '', () => dismissAll([commit])) : nothing}`;
   }
   if (!status.may_decide || state === 'CONFIRMING') return nothing;
   return html`${state === 'WAITING' ? button('Confirm', 'main', () => decide(commit, '/v1/confirm')) : nothing}
@@ -267,7 +294,10 @@ function line(row) {
       <b><bdi>${words}</bdi></b>
       <span class="which">
         <a href=${places.link(`/commit/${status.commit}`)}><bdi>${nameOf(status)}</bdi></a>
-        <span>${status.author ? html`by <bdi>${status.author}</bdi>` : nothing} on <bdi>${status.branch}</bdi></span>
+        <span
+          >${status.author ? byline(status.author, proposers.get(status.commit)) : nothing} on
+          <bdi>${status.branch}</bdi></span
+        >
       </span>
       ${status.reconciler && status.state === 'WAITING' ? html`<span><bdi>${status.reconciler}</bdi> confirms it once it is applied.</span>` : nothing}
     </p>
@@ -300,17 +330,43 @@ function overview() {
   </p>`;
 }
 
+/**
+ * Returns the lines for the banner, in which one stands for several rollbacks. A commit that ended in this view keeps its line.
+ * @param {Map<string, unknown>} lines
+ */
+function foldRollbacks(lines) {
+  const folded = [...rows.values()]
+    .filter(({status, watchedAt}) => status.state === 'TAKEN_BACK' && watchedAt !== location.pathname)
+    .map(({status}) => status.commit);
+  if (folded.length < 2) return lines;
+  const all = [
+    ...new Set([
+      ...folded,
+      ...(recent ?? []).map(({commit}) => commit).filter((commit) => !rows.has(commit) && !isDismissed(commit)),
+    ]),
+  ];
+  const summary = html`<div class="deadline rolled-back">
+    <p><b>${all.length} commits were taken back in this tree</b></p>
+    <span class="actions">
+      <a href=${places.link('/overview')}>See them in Overview</a>
+      <button @click=${() => dismissAll(all)}>Dismiss all</button>
+    </span>
+  </div>`;
+  return new Map([['rollbacks', summary], ...[...lines].filter(([commit]) => !folded.includes(commit))]);
+}
+
 function draw() {
   const focused = element(':focus', deadlines) ?? element(':focus', deadlineList);
   const lines = new Map([...rows].map(([commit, row]) => [commit, line(row)]));
+  const banner = foldRollbacks(lines);
   const away = html`<p class="warning" role="status">The state cannot be read from the server. The time runs on.</p>`;
   render(
     html`<p class="unseen" aria-live="polite">${news}</p>
       ${
         rows.size
           ? html`<section aria-label="Commits with a deadline" tabindex="0">
-              ${isUnreachable && open().length ? away : nothing} ${rows.size > 1 ? overview() : nothing}
-              <keyed-list role="list" .items=${lines}></keyed-list>
+              ${isUnreachable && open().length ? away : nothing} ${banner.size > 1 ? overview() : nothing}
+              <keyed-list role="list" .items=${banner}></keyed-list>
             </section>`
           : nothing
       }`,

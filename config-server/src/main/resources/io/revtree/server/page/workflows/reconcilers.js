@@ -5,6 +5,7 @@ import {get, ifFound} from '../client/api.js';
 import * as places from '../client/places.js';
 import {covers, rightsAtEach} from '../client/rights.js';
 import '../widgets/keyed-list.js';
+import {absentLines, furtherAbsent, readAbsent} from './absent.js';
 import {arrivalsOf, followArrivals, mark, ownTargets, progress, span, tally} from './marks.js';
 import {follow, poll, reconcilersOf, routeOf, showFeed, showStatus, status} from './status.js';
 import {facts, lastError, operate, reconcilerLink, retryButton} from './targets.js';
@@ -13,7 +14,7 @@ import {rolloutsOf} from './waves.js';
 /** How many targets of one reconciler the view shows at a time. */
 const TARGETS = 50;
 
-/** @typedef {Items<TargetStatus & {mayRetry: boolean}>} Pending the targets that are not applied */
+/** @typedef {Items<TargetStatus & {mayRetry: boolean}> & {absent: import('./absent.js').Absent}} Pending the targets that are not applied, or absent */
 
 /**
  * Shows the link to the view with the most urgent news of the page's branch; nothing in a tree without reconcilers.
@@ -128,14 +129,13 @@ function targetList(page, {name, branch}, pending, after) {
       </p>
       ${lastError(target)}`;
   const next = places.link('/reconcilers', {name, after: items.at(-1)?.path});
-  return html`${
-    items.length
-      ? keyed(
-          items.map((target) => [target.path, line(target)]),
-          'pending-targets',
-        )
-      : nothing
-  }
+  // Applied targets follow the last page of the others.
+  const absent = pending?.next ? null : pending?.absent;
+  /** @type {[string, unknown][]} */
+  const lines = items.map((target) => [target.path, line(target)]);
+  if (absent) lines.push(...absentLines(absent, onBranch).filter(([path]) => items.every((due) => due.path !== path)));
+  return html`${lines.length ? keyed(lines, 'pending-targets') : nothing}
+  ${absent ? furtherAbsent(name, absent) : nothing}
   ${
     pending?.next || after
       ? html`<p class="pager">
@@ -207,25 +207,32 @@ function card(page, reconciler, pending, after) {
 export async function reconcilersView(page, url) {
   const [only, after] = ['name', 'after'].map((name) => url.searchParams.get(name) ?? '');
   const chosen = () => status.reconcilers.filter(({name}) => !only || name === only);
-  /** @type {(reconciler: Reconciler) => Promise<[string, Pending | null]>} */
-  const pending = async ({name, branch, arrived}) => {
+  /** @type {(reconciler: Reconciler, earlier?: Pending | null) => Promise<[string, Pending | null]>} */
+  const pending = async (reconciler, earlier) => {
+    const {name, branch, arrived} = reconciler;
+    const absent = await readAbsent(reconciler, earlier?.absent);
     /** @type {Items<TargetStatus> | null} */
-    const found = arrived
-      ? null
-      : await ifFound(get(`${routeOf(name)}/targets`, {pending: 'true', after, limit: TARGETS}));
+    const found =
+      arrived && !reconciler.absent
+        ? null
+        : await ifFound(get(`${routeOf(name)}/targets`, {pending: 'true', after, limit: TARGETS}));
     if (!found) return [name, null];
     const rightsOf = await rightsAtEach(
       page,
       found.items.map(({path}) => path),
       branch,
     );
-    return [name, {...found, items: found.items.map((one) => ({...one, mayRetry: covers(rightsOf(one.path).write)}))}];
+    return [
+      name,
+      {...found, absent, items: found.items.map((one) => ({...one, mayRetry: covers(rightsOf(one.path).write)}))},
+    ];
   };
   await poll();
   const feed = await follow(
     null,
     `pending ${only} ${after}`,
-    async () => new Map(await Promise.all(chosen().map(pending))),
+    async (/** @type {Map<string, Pending | null> | undefined} */ earlier) =>
+      new Map(await Promise.all(chosen().map((one) => pending(one, earlier?.get(one.name))))),
   );
   const none = () =>
     html`<div class="panel blank">

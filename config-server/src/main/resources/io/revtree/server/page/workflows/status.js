@@ -182,7 +182,9 @@ export async function poll() {
     const isAtRest = items.every((one) => one.arrived);
     // A retry can come and go between two polls, without a commit.
     const period = Math.floor(began / STALE_MILLIS);
-    const stamp = isAtRest ? JSON.stringify([period, items.map(({name, commit}) => [name, commit])]) : '';
+    const stamp = isAtRest
+      ? JSON.stringify([period, items.map(({name, commit, absent}) => [name, commit, absent])])
+      : '';
     if (items.length && !document.hidden) await Promise.all(drawnFeeds().map((feed) => feed.update(stamp)));
     status.problem = '';
     if (items.some((one) => (one.due || one.rollouts?.open.length) && one.instance)) pauseMillis = BUSY_MILLIS;

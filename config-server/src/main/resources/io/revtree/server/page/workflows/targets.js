@@ -54,7 +54,7 @@ export function retryButton(page, name, {path, state, error, held}) {
  * Shows that a target is absent, and when its agent last asked.
  * @param {TargetStatus} target
  */
-const presence = ({absent, last_seen}) =>
+export const presence = ({absent, last_seen}) =>
   html`${absent ? html` · ${mark('PAUSED', 'absent')}` : nothing}${last_seen ? html` · last seen ${span(last_seen)} ago` : nothing}`;
 
 /**
