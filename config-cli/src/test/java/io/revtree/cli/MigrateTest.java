@@ -329,9 +329,10 @@ class MigrateTest {
         assertThat(refusal("migrate", "--schema", schema, "--dry-run"))
                 .contains("net.Dev.legacy", "/devs/a", "/devs/b", "--map")
                 .doesNotContain("--keep-violations");
-        assertThat(done("migrate", "--schema", schema, "--map", "legacy:x=1", "--map", "legacy:y=2", "--dry-run").err())
-.containsOnlyOnce("public part of the schema");
-assertThat(done("migrate", "--schema", schema, "--map", "legacy:x=1", "--map", "legacy:y=2")
+        assertThat(done("migrate", "--schema", schema, "--map", "legacy:x=1", "--map", "legacy:y=2", "--dry-run")
+                        .err())
+                .containsOnlyOnce("public part of the schema");
+        assertThat(done("migrate", "--schema", schema, "--map", "legacy:x=1", "--map", "legacy:y=2")
                         .out())
                 .contains("net.Dev.legacy: 2 values converted");
     }

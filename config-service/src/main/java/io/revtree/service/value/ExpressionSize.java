@@ -48,10 +48,15 @@ final class ExpressionSize {
                 operand += before + 1;
                 before = beforeGroups.pop();
             } else {
-                before += operand + (token.group("quoted") == null ? 0 : token.group("quoted").length());
+                before += operand
+                        + (token.group("quoted") == null
+                                ? 0
+                                : token.group("quoted").length());
                 operand = 1;
             }
         }
-        return before + operand + beforeGroups.stream().mapToDouble(size -> size).sum();
+        return before
+                + operand
+                + beforeGroups.stream().mapToDouble(size -> size).sum();
     }
 }

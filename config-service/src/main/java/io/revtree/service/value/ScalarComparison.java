@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -24,7 +23,7 @@ final class ScalarComparison {
     private static final int INSTRUCTIONS_MAX = 2_000;
 
     /** The greatest {@link ExpressionSize} that is compiled, to count its instructions. */
-private static final int SIZE_MAX = 50_000;
+    private static final int SIZE_MAX = 50_000;
 
     private static final Set<String> TIMES = Set.of("google.protobuf.Timestamp", "google.protobuf.Duration");
 
@@ -61,11 +60,15 @@ private static final int SIZE_MAX = 50_000;
 
     private static Predicate<NestedValue> matching(FieldAssignment wanted) {
         if (wanted.value().length() > EXPRESSION_CHARS_MAX) {
-throw RequestException.unfit(wanted.written() + ": the regular expression is too large; give at most " + EXPRESSION_CHARS_MAX + " characters");
-}
-try { Pattern expression = ExpressionSize.of(wanted.value()) <= SIZE_MAX ? Pattern.compile(wanted.value()) : null;
+            throw RequestException.unfit(wanted.written() + ": the regular expression is too large; give at most "
+                    + EXPRESSION_CHARS_MAX + " characters");
+        }
+        try {
+            Pattern expression = ExpressionSize.of(wanted.value()) <= SIZE_MAX ? Pattern.compile(wanted.value()) : null;
             if (expression == null || expression.programSize() > INSTRUCTIONS_MAX) {
-                throw RequestException.unfit(wanted.written() + ": the regular expression is too large with its repetitions written out; write + or * for large counts");
+                throw RequestException.unfit(
+                        wanted.written()
+                                + ": the regular expression is too large with its repetitions written out; write + or * for large counts");
             }
             return found -> (!found.isFree() || found.element().isJsonPrimitive())
                     && expression.matcher(found.text()).find();
@@ -74,8 +77,6 @@ try { Pattern expression = ExpressionSize.of(wanted.value()) <= SIZE_MAX ? Patte
                     + "; write a regular expression of RE2, such as ^dc1-.*");
         }
     }
-
-
 
     private static Predicate<NestedValue> ordering(FieldCondition condition, NestedValue place) {
         FieldAssignment wanted = condition.operands();

@@ -80,7 +80,8 @@ public final class MigrateCommand extends ServiceCommand {
     @Option(
             names = "--map",
             paramLabel = "FIELD:OLD=NEW",
-            description = "Replace one value of a field: Device.mode:trunk=MODE_TRUNK. Both texts become a public part of the schema. Can be repeated.")
+            description =
+                    "Replace one value of a field: Device.mode:trunk=MODE_TRUNK. Both texts become a public part of the schema. Can be repeated.")
     private List<String> maps = List.of();
 
     @Option(
@@ -150,9 +151,10 @@ public final class MigrateCommand extends ServiceCommand {
         out.flush();
         change.secrets.noteSensitiveFields(changed.schema(), this::note);
         changed.report().warnings().forEach(this::note);
-if (!maps.isEmpty() && Bridge.bringsMigration(head.schema(), changed.schema())) {
-note("the texts of --map become a public part of the schema: every reader sees them, even one who may read none of these nodes");
-}
+        if (!maps.isEmpty() && Bridge.bringsMigration(head.schema(), changed.schema())) {
+            note(
+                    "the texts of --map become a public part of the schema: every reader sees them, even one who may read none of these nodes");
+        }
         if (name != null
                 && changed.outcome().kind() == Outcome.Kind.UNCHANGED
                 && changed.outcome().proposal() == null) {

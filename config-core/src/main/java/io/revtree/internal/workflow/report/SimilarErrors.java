@@ -28,9 +28,9 @@ final class SimilarErrors {
             + ")(?::\\d++)?");
 
     /** A masked name with the domain and the port that follow it. */
-private static final Pattern MASKED_HOST = Pattern.compile(MASK + "++(?:(?:\\.[a-z\\d-]++){2,8})?(?::\\d++)?");
+    private static final Pattern MASKED_HOST = Pattern.compile(MASK + "++(?:(?:\\.[a-z\\d-]++){2,8})?(?::\\d++)?");
 
-private SimilarErrors() {}
+    private SimilarErrors() {}
 
     /** Returns the paths of each group, in the order of the given errors by path. */
     static Collection<List<String>> group(Map<String, String> errors) {
@@ -41,8 +41,8 @@ private SimilarErrors() {}
             String plain = withoutAddresses.computeIfAbsent(
                     error, text -> ADDRESS.matcher(text).replaceAll(MASK));
             List<String> own = forms(plain, path);
-own.forEach(form -> counts.merge(form, 1, Integer::sum));
-forms.put(path, own);
+            own.forEach(form -> counts.merge(form, 1, Integer::sum));
+            forms.put(path, own);
         });
 
         // The most common form wins, since "VLAN 1" does not name the device with the key 1.
@@ -58,10 +58,7 @@ forms.put(path, own);
     private static List<String> forms(String plain, String path) {
         List<String> segments = ConfigPath.parse(path).segments();
         List<String> last = segments.subList(Math.max(0, segments.size() - 1), segments.size());
-        return Stream.of(
-                        withoutKeys(plain, path, segments),
-                        withoutKeys(plain, path, last),
-                        plain)
+        return Stream.of(withoutKeys(plain, path, segments), withoutKeys(plain, path, last), plain)
                 .distinct()
                 .toList();
     }

@@ -28,7 +28,6 @@ class SimilarErrorsTest {
                 .hasSize(groups);
     }
 
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             /sites/x/hosts/x-ap1   | bad on x-ap1          | /sites/y/hosts/y-core  | bad on y-core
@@ -43,6 +42,7 @@ class SimilarErrorsTest {
             /hosts/a_10.0.0.1      | a_10.0.0.1 is bad     | /hosts/b               | b is bad
             """)
     void keysThatOverlapOtherWordsSplitNoGroup(String path, String error, String otherPath, String otherError) {
-        assertThat(SimilarErrors.group(Map.of(path, error, otherPath, otherError))).hasSize(1);
+        assertThat(SimilarErrors.group(Map.of(path, error, otherPath, otherError)))
+                .hasSize(1);
     }
 }

@@ -1,16 +1,9 @@
 package io.revtree.reconciler.internal.engine;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.TextFormat;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Makes the texts of one call fit for the records and the log: bounded, and without the secrets that it was given. Thread-safe. */
 public final class ErrorText {
@@ -19,10 +12,8 @@ public final class ErrorText {
 
     private static final int CAUSES_MAX = 5;
     private static final int SEARCHED_CHARS_MAX = 8 * CHARS_MAX;
-private static final int SEAM_CHARS = 100;
+    private static final int SEAM_CHARS = 100;
     private static final String HIDDEN = "[secret]";
-
-    
 
     private final Set<ByteString> secrets = ConcurrentHashMap.newKeySet();
 
@@ -58,19 +49,16 @@ private static final int SEAM_CHARS = 100;
             clean.append(searched, from, at).append(HIDDEN);
             from = hidden.nextClearBit(at);
         }
-        String text = ends(clean.append(searched, from, searched.length()).toString().strip(), CHARS_MAX);
+        String text =
+                ends(clean.append(searched, from, searched.length()).toString().strip(), CHARS_MAX);
         // The round trip replaces halves of surrogate pairs.
         return text.isEmpty() ? "no message" : ByteString.copyFromUtf8(text).toStringUtf8();
     }
 
     /** Programs tell the reason at the beginning or at the end. */
     private static String ends(String text, int charsMax) {
-        return text.length() <= charsMax ? text : text.substring(0, charsMax / 2 - 1) + "…" + text.substring(text.length() - charsMax / 2);
+        return text.length() <= charsMax
+                ? text
+                : text.substring(0, charsMax / 2 - 1) + "…" + text.substring(text.length() - charsMax / 2);
     }
-
-
-
-
-
-
 }

@@ -55,7 +55,8 @@ enum Escaping {
             case "amp" -> "&";
             case "quot" -> "\"";
             case "apos" -> "'";
-            default -> utf8(Character.isDigit(name.charAt(1)) ? Integer.parseInt(name.substring(1)) : hex(name.substring(2)));
+            default ->
+                utf8(Character.isDigit(name.charAt(1)) ? Integer.parseInt(name.substring(1)) : hex(name.substring(2)));
         };
     }
 
@@ -65,7 +66,8 @@ enum Escaping {
 
     static String utf8(int codePoint) {
         return Character.isValidCodePoint(codePoint)
-                ? new String(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)
+                ? new String(
+                        Character.toString(codePoint).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)
                 : "?";
     }
 }

@@ -60,17 +60,21 @@ final class SecretSearch {
         String text = secret.toStringUtf8();
         boolean isLatin1 = text.chars().allMatch(c -> c <= 0xff);
         return Stream.concat(
-                        Stream.of(secret, secret.size() < BASE64_SECRET_BYTES_MIN ? base64(secret) : secret, ByteString.copyFrom(text, isLatin1 ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8)),
+                        Stream.of(
+                                secret,
+                                secret.size() < BASE64_SECRET_BYTES_MIN ? base64(secret) : secret,
+                                ByteString.copyFrom(
+                                        text, isLatin1 ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8)),
                         text.lines().map(String::strip).map(ByteString::copyFromUtf8))
                 .filter(form -> !form.toStringUtf8().isBlank())
                 .distinct();
     }
 
     private static ByteString base64(ByteString secret) {
-return ByteString.copyFrom(Base64.getEncoder().withoutPadding().encode(secret.toByteArray()));
-}
+        return ByteString.copyFrom(Base64.getEncoder().withoutPadding().encode(secret.toByteArray()));
+    }
 
-private void add(ByteString secret) {
+    private void add(ByteString secret) {
         addPieces(secret, PIECE_BYTES, plainPieces);
         if (secret.size() >= BASE64_SECRET_BYTES_MIN) {
             addPieces(secret, BASE64_PIECE_BYTES, base64Pieces);
@@ -82,7 +86,9 @@ private void add(ByteString secret) {
         long piece = 0;
         for (int end = 1; end <= secret.size(); end++) {
             piece = slide(piece, secret.byteAt(end - 1) & 0xff, length);
-            if (end >= length && pieces.computeIfAbsent(length, key -> new HashSet<>()).add(piece) && ++pieceCount == PIECES_MAX) {
+            if (end >= length
+                    && pieces.computeIfAbsent(length, key -> new HashSet<>()).add(piece)
+                    && ++pieceCount == PIECES_MAX) {
                 flush();
             }
         }
@@ -90,7 +96,8 @@ private void add(ByteString secret) {
 
     /** Moves a piece on by one byte. A plus equals a space, as in the query of a URL. */
     private static long slide(long piece, int next, int length) {
-        return ((piece << Byte.SIZE) | (next == '+' && length > 1 ? ' ' : next)) & (-1L >>> (Long.SIZE - length * Byte.SIZE));
+        return ((piece << Byte.SIZE) | (next == '+' && length > 1 ? ' ' : next))
+                & (-1L >>> (Long.SIZE - length * Byte.SIZE));
     }
 
     private void flush() {

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ErrorTextTest {
 
-    private static final int[] ALPHABET = "abfnuxAZ0147 +%&=;#/\\\"'<>~*-_\n\tüß€😀".codePoints().toArray();
+    private static final int[] ALPHABET =
+            "abfnuxAZ0147 +%&=;#/\\\"'<>~*-_\n\tüß€😀".codePoints().toArray();
 
     private static String without(String secret, String error) {
         ErrorText errors = new ErrorText();
@@ -55,24 +56,45 @@ class ErrorTextTest {
             for (int layer = random.nextInt(3); layer >= 0; layer--) {
                 encoded = encode(encoded, random);
             }
-            assertThat(without(secret, "code (" + encoded + ") died")).as("seed %d: %s", seed, encoded).isEqualTo("code ([secret]) died");
+            assertThat(without(secret, "code (" + encoded + ") died"))
+                    .as("seed %d: %s", seed, encoded)
+                    .isEqualTo("code ([secret]) died");
         }
     }
 
     private static String text(Random random, int length) {
-        return new String(random.ints(length, 0, ALPHABET.length).map(i -> ALPHABET[i]).toArray(), 0, length);
+        return new String(
+                random.ints(length, 0, ALPHABET.length).map(i -> ALPHABET[i]).toArray(), 0, length);
     }
 
     private static String encode(String text, Random random) {
         byte[] bytes = text.getBytes(UTF_8);
         return switch (random.nextInt(7)) {
-            case 0 -> escapeSome(text, random, '%', c -> HexFormat.of().withPrefix("%").formatHex(Character.toString(c).getBytes(UTF_8)));
-            case 1 -> escapeSome(text, random, '\\', c -> Character.toString(c).chars().mapToObj("\\u%04X"::formatted).collect(Collectors.joining()));
+            case 0 ->
+                escapeSome(
+                        text,
+                        random,
+                        '%',
+                        c -> HexFormat.of()
+                                .withPrefix("%")
+                                .formatHex(Character.toString(c).getBytes(UTF_8)));
+            case 1 ->
+                escapeSome(
+                        text,
+                        random,
+                        '\\',
+                        c -> Character.toString(c)
+                                .chars()
+                                .mapToObj("\\u%04X"::formatted)
+                                .collect(Collectors.joining()));
             case 2 -> escapeSome(text, random, '&', c -> "&#" + c + ";");
             case 3 -> URLEncoder.encode(text, UTF_8);
             case 4 -> TextFormat.escapeBytes(bytes);
             case 5 -> Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-            default -> Base64.getMimeEncoder(16, "\r\n".getBytes(UTF_8)).withoutPadding().encodeToString(bytes);
+            default ->
+                Base64.getMimeEncoder(16, "\r\n".getBytes(UTF_8))
+                        .withoutPadding()
+                        .encodeToString(bytes);
         };
     }
 
@@ -110,6 +132,7 @@ class ErrorTextTest {
     @Test
     void aHugeSecretLeavesTheWordsAroundIt() {
         String secret = IntStream.range(0, 20_000).mapToObj(i -> "/" + i).collect(Collectors.joining());
-        assertThat(without(secret, "bad " + URLEncoder.encode(secret, UTF_8) + " given")).isEqualTo("bad [secret] given");
+        assertThat(without(secret, "bad " + URLEncoder.encode(secret, UTF_8) + " given"))
+                .isEqualTo("bad [secret] given");
     }
 }
