@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class ErrorTextTest {
     }
 
     @Test
+    @Tag("ci")
     void anyThreeEncodingsWithinEachOtherAreRemoved() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
