@@ -10,6 +10,7 @@ module io.revtree.store {
             io.revtree.store.consul,
             io.revtree.store.etcd,
             io.revtree.store.http,
+            io.revtree.store.postgres,
             io.revtree.store.redis;
 
     uses io.revtree.store.KvStoreProvider;

@@ -204,4 +204,21 @@ class ServerIT extends RedisServerTestBase {
             assertThat(raw.zscore("{twice}:moments", "0")).isNull();
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lettuce", "jedis"})
+    @DisplayName("a listing of refs transfers no others")
+    void aListingTransfersNoOtherRefs(String client) {
+        KvStore store = open(UrlOptions.with(url(), "client=" + client));
+        String prefix = "tags/[a]*?\\ü";
+        assertThat(store.compareAndSetRef(prefix + "1", null, new byte[1])).isTrue();
+        assertThat(store.compareAndSetRef("expiring/1", null, new byte[60_000])).isTrue();
+        try (Jedis raw = raw(node())) {
+            raw.configResetStat();
+
+            assertThat(store.listRefs(prefix)).containsOnlyKeys(prefix + "1");
+
+            assertThat(raw.info("stats")).containsPattern("total_net_output_bytes:\\d{1,4}\\s");
+        }
+    }
 }

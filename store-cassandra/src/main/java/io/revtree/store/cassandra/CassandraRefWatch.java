@@ -1,11 +1,16 @@
 package io.revtree.store.cassandra;
 
 import io.revtree.store.RefHints;
+import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import io.revtree.store.internal.WatchThread;
+import io.revtree.store.internal.WatchedFolders;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,20 +28,24 @@ final class CassandraRefWatch {
 
     private final Duration interval;
     private final RefHints hints;
-    private final Supplier<Map<String, Long>> readVersions;
+    private final Function<String, Map<String, Long>> readVersions;
     private final String store;
     private final WatchThread thread = new WatchThread();
+    private final WatchedFolders folders = new WatchedFolders();
 
-    /** @param readVersions returns the refs, each with a number that changes when the ref moves */
-    CassandraRefWatch(String store, Duration interval, RefHints hints, Supplier<Map<String, Long>> readVersions) {
+    /** @param readVersions returns the refs with a prefix, each with a number that changes when the ref moves */
+    CassandraRefWatch(
+            String store, Duration interval, RefHints hints, Function<String, Map<String, Long>> readVersions) {
         this.interval = interval;
         this.hints = hints;
         this.readVersions = readVersions;
         this.store = store;
     }
 
-    void start() {
+    Registration add(String prefix, Consumer<String> hint) {
+        Registration registration = folders.add(prefix, hints.add(prefix, hint));
         thread.start("revtree-watch " + store, this::run);
+        return registration;
     }
 
     /** Prevents further polls; one that is running continues. */
@@ -50,13 +59,16 @@ final class CassandraRefWatch {
     }
 
     private void run() {
-        @Nullable Map<String, Long> last = null;
+        Map<String, Map<String, Long>> last = new HashMap<>();
         String fault = "";
         do {
             try {
-                Map<String, Long> now = readVersions.get();
-                compare(last, now);
-                last = now;
+                Set<String> watched = folders.all();
+                last.keySet().retainAll(watched);
+                for (String folder : watched) {
+                    Map<String, Long> now = readVersions.apply(folder);
+                    compare(last.put(folder, now), now);
+                }
                 fault = "";
             } catch (StoreException e) {
                 if (!fault.equals(String.valueOf(e.getMessage())) && !thread.isStopped()) {

@@ -3,6 +3,7 @@ package io.revtree.store.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -202,10 +203,8 @@ final class CassandraStore implements KvStore {
         if (!reading(setup::hasTables)) {
             return Map.of();
         }
-        String end = NamePrefix.end(prefix);
-        BoundStatement statement = end == null
-                ? setup.statements().listRefsFrom.bind(settings.tree(), prefix)
-                : setup.statements().listRefsBetween.bind(settings.tree(), prefix, end);
+        BoundStatement statement =
+                withPrefix(prefix, setup.statements().listRefsFrom, setup.statements().listRefsBetween);
         return reading(() -> {
             Map<String, byte[]> found = new HashMap<>();
             forEachRow(
@@ -258,21 +257,23 @@ final class CassandraStore implements KvStore {
     @Override
     public Registration watchRefs(String prefix, Consumer<String> hint) {
         checkOpen();
-        Registration registration = hints.add(prefix, hint);
-        watch.start();
-        return registration;
+        return watch.add(prefix, hint);
     }
 
-    private Map<String, Long> listRefTimes() {
+    private BoundStatement withPrefix(String prefix, PreparedStatement from, PreparedStatement between) {
+        String end = NamePrefix.end(prefix);
+        return end == null ? from.bind(settings.tree(), prefix) : between.bind(settings.tree(), prefix, end);
+    }
+
+    private Map<String, Long> listRefTimes(String prefix) {
         if (!reading(setup::hasTables)) {
             return Map.of();
         }
+        BoundStatement statement =
+                withPrefix(prefix, setup.statements().listRefTimesFrom, setup.statements().listRefTimesBetween);
         return reading(() -> {
             Map<String, Long> refs = new HashMap<>();
-            forEachRow(
-                    setup.statements().listRefTimes.bind(settings.tree()),
-                    requests::execute,
-                    row -> refs.put(String.valueOf(row.getString(0)), row.getLong(1)));
+            forEachRow(statement, requests::execute, row -> refs.put(String.valueOf(row.getString(0)), row.getLong(1)));
             return refs;
         });
     }

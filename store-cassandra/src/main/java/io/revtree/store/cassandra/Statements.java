@@ -23,7 +23,8 @@ final class Statements {
     final PreparedStatement readRef;
     final PreparedStatement listRefsFrom;
     final PreparedStatement listRefsBetween;
-    final PreparedStatement listRefTimes;
+    final PreparedStatement listRefTimesFrom;
+    final PreparedStatement listRefTimesBetween;
     final PreparedStatement createRef;
     final PreparedStatement moveRef;
     final PreparedStatement deleteRef;
@@ -44,11 +45,9 @@ final class Statements {
         readRef = serialRead("SELECT value FROM " + refs + " WHERE tree = ? AND name = ?");
         listRefsFrom = serialRead("SELECT name, value FROM " + refs + " WHERE tree = ? AND name >= ?");
         listRefsBetween = serialRead("SELECT name, value FROM " + refs + " WHERE tree = ? AND name >= ? AND name < ?");
-        listRefTimes = prepare(
-                SimpleStatement.newInstance("SELECT name, writetime(value) AS moved FROM " + refs + " WHERE tree = ?")
-                        .setConsistencyLevel(settings.scope().quorum())
-                        .setPageSize(SCAN_PAGE)
-                        .setIdempotent(true));
+        String times = "SELECT name, writetime(value) AS moved FROM " + refs + " WHERE tree = ? AND name >= ?";
+        listRefTimesFrom = poll(times);
+        listRefTimesBetween = poll(times + " AND name < ?");
         createRef = conditional("INSERT INTO " + refs + " (tree, name, value) VALUES (?, ?, ?) IF NOT EXISTS");
         moveRef = conditional("UPDATE " + refs + " SET value = ? WHERE tree = ? AND name = ? IF value = ?");
         deleteRef = conditional("DELETE FROM " + refs + " WHERE tree = ? AND name = ? IF value = ?");
@@ -68,6 +67,13 @@ final class Statements {
         return prepare(SimpleStatement.newInstance(cql)
                 .setConsistencyLevel(settings.scope().serial())
                 .setPageSize(REFS_PAGE)
+                .setIdempotent(true));
+    }
+
+    private PreparedStatement poll(String cql) {
+        return prepare(SimpleStatement.newInstance(cql)
+                .setConsistencyLevel(settings.scope().quorum())
+                .setPageSize(SCAN_PAGE)
                 .setIdempotent(true));
     }
 

@@ -3,10 +3,12 @@ package io.revtree.store.consul;
 import io.revtree.store.RefHints;
 import io.revtree.store.StoreException;
 import io.revtree.store.internal.WatchThread;
+import io.revtree.store.internal.WatchedFolders;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.kiwiproject.consul.model.kv.Value;
@@ -14,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A thread that watches the refs of a tree with blocking queries, and gives a hint for each ref that has changed. It remembers the
+ * The watch of refs, with a thread of blocking queries for each {@link WatchedFolders folder} that has had a listener. Each answer has
+ * all refs of its folder, and gives a hint for each one that has changed. A thread remembers the
  * refs during a failure, so that it misses no change.
  *
  * <p>As Consul requires, it starts again from 0 if the index goes back, for instance after a snapshot was restored. It never waits
@@ -34,8 +37,8 @@ final class ConsulRefWatch implements AutoCloseable {
     private final ConsulHttp http;
     private final KeyLayout layout;
     private final RefHints hints;
-    private final WatchThread thread = new WatchThread();
-    private @Nullable Map<String, Long> seen; // used by the thread only: the index of the last write of each ref
+    private final Map<String, WatchThread> threads = new ConcurrentHashMap<>();
+    private boolean isStopped; // guarded by this
 
     ConsulRefWatch(ConsulHttp http, KeyLayout layout, RefHints hints) {
         this.http = http;
@@ -43,12 +46,20 @@ final class ConsulRefWatch implements AutoCloseable {
         this.hints = hints;
     }
 
-    /** Starts the thread at the first call. It gives a first hint as soon as it knows the refs. */
-    void start() {
-        thread.start("revtree-consul-watch", this::run);
+    /** Starts the thread for a prefix, unless it has one. It gives a first hint as soon as it knows the refs. */
+    synchronized void start(String prefix) {
+        String own = WatchedFolders.of(prefix);
+        if (isStopped || threads.containsKey("") || threads.containsKey(own)) {
+            return;
+        }
+        String folder = threads.size() < WatchedFolders.FOLDERS_MAX ? own : "";
+        WatchThread thread = new WatchThread();
+        threads.put(folder, thread);
+        thread.start("revtree-consul-watch", () -> run(folder, thread));
     }
 
-    private void run() {
+    private void run(String folder, WatchThread thread) {
+        Map<String, Long> seen = null;
         ConsulKeys keys = null;
         long index = 0;
         int failures = 0;
@@ -59,13 +70,15 @@ final class ConsulRefWatch implements AutoCloseable {
                 ConsulKeys now = layout.forReading();
                 index = now == keys ? index : 0;
                 keys = now;
-                ConsulHttp.Reading reading = http.await(keys.refs(), index);
+                ConsulHttp.Reading reading = http.await(keys.ref(folder), index);
                 index = reading.index() < index ? 0 : Math.max(1, reading.index());
                 if (failures > 0) {
                     LOG.info("{} gives hints of refs again", http);
                 }
                 failures = 0;
-                giveHints(keys, reading.values());
+                Map<String, Long> written = lastWrites(keys, reading.values());
+                giveHints(seen, written);
+                seen = written;
                 pause = PACE.minusNanos(System.nanoTime() - begun);
             } catch (StoreException e) {
                 if (failures == 0 && !thread.isStopped()) {
@@ -77,8 +90,8 @@ final class ConsulRefWatch implements AutoCloseable {
         }
     }
 
-    private void giveHints(ConsulKeys keys, List<Value> refs) {
-        Map<String, Long> before = seen;
+    /** Returns the index of the last write of each ref. */
+    private static Map<String, Long> lastWrites(ConsulKeys keys, List<Value> refs) {
         Map<String, Long> now = new HashMap<>();
         for (Value ref : refs) {
             String name = keys.refName(ref.getKey());
@@ -86,7 +99,10 @@ final class ConsulRefWatch implements AutoCloseable {
                 now.put(name, ref.getModifyIndex());
             }
         }
-        seen = now;
+        return now;
+    }
+
+    private void giveHints(@Nullable Map<String, Long> before, Map<String, Long> now) {
         if (before == null) {
             hints.anyChanged();
             return;
@@ -104,14 +120,16 @@ final class ConsulRefWatch implements AutoCloseable {
         return ThreadLocalRandom.current().nextLong(most / 2, most + 1);
     }
 
-    /** Ends the thread after the current query. */
-    void stop() {
-        thread.stop();
+    /** Ends the threads after their current queries. */
+    synchronized void stop() {
+        isStopped = true;
+        threads.values().forEach(WatchThread::stop);
     }
 
-    /** Cancels the current query, and waits for the end of the thread unless it is the calling one. */
+    /** Cancels the current queries, and waits for the end of all threads but the calling one. */
     @Override
     public void close() {
-        thread.close(CLOSE_WAIT, http::abort);
+        stop();
+        threads.values().forEach(thread -> thread.close(CLOSE_WAIT, http::abort));
     }
 }

@@ -344,7 +344,7 @@ final class ConsulStore implements KvStore {
     public Registration watchRefs(String prefix, Consumer<String> hint) {
         http.checkOpen();
         Registration registration = hints.add(prefix, hint);
-        watch.start();
+        watch.start(prefix);
         return registration;
     }
 

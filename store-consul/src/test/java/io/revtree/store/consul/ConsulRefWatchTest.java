@@ -70,6 +70,22 @@ class ConsulRefWatchTest {
                 .noneMatch(thread -> thread.getName().equals("revtree-consul-watch"));
     }
 
+    @Test
+    @DisplayName("asks only for the folders that have listeners")
+    void asksOnlyForWatchedFolders() throws IOException, InterruptedException {
+        BlockingQueue<String> paths = new LinkedBlockingQueue<>();
+        try (ScriptedServer server = new ScriptedServer();
+                KvStore store = KvStores.open("consul://127.0.0.1:" + server.port() + "/t")) {
+            server.script(request -> paths.add(request.getRequestURI().getPath()));
+
+            store.watchRefs("heads/main", hint -> {});
+            assertThat(next(paths)).endsWith("t/,refs/heads/");
+            store.watchRefs("heads/lab", hint -> {});
+            store.watchRefs("leases/job", hint -> {});
+            assertThat(next(paths)).endsWith("t/,refs/leases/");
+        }
+    }
+
     private static String next(BlockingQueue<String> queue) throws InterruptedException {
         String next = queue.poll(20, TimeUnit.SECONDS);
         assertThat(next).as("within 20 s").isNotNull();

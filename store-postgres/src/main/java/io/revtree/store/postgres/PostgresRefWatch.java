@@ -3,11 +3,13 @@ package io.revtree.store.postgres;
 import io.revtree.store.RefHints;
 import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
+import io.revtree.store.internal.WatchedFolders;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,18 +22,19 @@ final class PostgresRefWatch {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.postgres.RefWatch");
 
     private final RefHints hints = new RefHints();
+    private final WatchedFolders folders = new WatchedFolders();
     private final AtomicBoolean started = new AtomicBoolean();
     private final Thread thread;
     private volatile boolean closed;
 
-    /** Takes a query for a number that changes with any ref. */
-    PostgresRefWatch(Duration interval, LongSupplier version) {
+    /** Takes a query for a number that changes with any ref in some folders. */
+    PostgresRefWatch(Duration interval, ToLongFunction<Set<String>> version) {
         thread = new Thread(() -> poll(interval, version), "revtree-postgres-watch");
         thread.setDaemon(true);
     }
 
     Registration add(String prefix, Consumer<String> hint) {
-        Registration registration = hints.add(prefix, hint);
+        Registration registration = folders.add(prefix, hints.add(prefix, hint));
         if (!started.getAndSet(true)) {
             thread.start();
         }
@@ -43,16 +46,19 @@ final class PostgresRefWatch {
         hints.changed(ref);
     }
 
-    private void poll(Duration interval, LongSupplier version) {
-        long seen = -1; // the first poll gives a hint, for changes since the registration
+    private void poll(Duration interval, ToLongFunction<Set<String>> version) {
+        long seen = 0;
+        Set<String> polled = Set.of(); // the first poll of a folder gives a hint, for changes since the registration
         boolean failing = false;
         while (!closed) {
             try {
-                long current = version.getAsLong();
-                if (current != seen) {
+                Set<String> watched = folders.all();
+                long current = watched.isEmpty() ? 0 : version.applyAsLong(watched);
+                if (current != seen || !watched.equals(polled)) {
                     hints.anyChanged();
                 }
                 seen = current;
+                polled = watched;
                 failing = false;
             } catch (StoreException e) {
                 if (!failing && !closed) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -59,13 +60,18 @@ final class PostgresStore implements KvStore {
         this.place = place;
         this.tree = tree;
         catalog = new PostgresCatalog(requests, tables);
-        // xmin is the transaction that last wrote a row.
-        Sql version = sql("SELECT sum(xmin::text::bigint) FROM {refs} WHERE tree = ?", tree);
-        watch = new PostgresRefWatch(
-                pollInterval,
-                () -> select(tables.refs(), version, row -> row.getLong(1)).stream()
-                        .findFirst()
-                        .orElse(0L));
+        watch = new PostgresRefWatch(pollInterval, this::version);
+    }
+
+    /** Returns a number that changes with any ref in some folders. xmin is the transaction that last wrote a row. */
+    private long version(Set<String> folders) {
+        byte[][] firsts = folders.stream().map(PostgresStore::bytes).toArray(byte[][]::new);
+        Sql sums = sql("""
+                SELECT (SELECT sum(xmin::text::bigint) FROM {refs} WHERE tree = ? AND name >= folder AND name < folder || decode('ff', 'hex'))
+                FROM unnest(?::bytea[]) folder""", tree, firsts);
+        return select(tables.refs(), sums, row -> row.getLong(1)).stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     @Override

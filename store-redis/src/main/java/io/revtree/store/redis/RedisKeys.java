@@ -114,8 +114,13 @@ final class RedisKeys {
 
     /** Returns the pattern with which SCAN finds the blobs of this tree only. */
     byte[] blobPattern() {
+        return pattern(blobPrefix);
+    }
+
+    /** Returns the pattern for all names with a prefix. */
+    static byte[] pattern(byte[] prefix) {
         ByteArrayOutputStream pattern = new ByteArrayOutputStream();
-        for (byte b : blobPrefix) {
+        for (byte b : prefix) {
             if ("*?[]^\\-".indexOf(b) >= 0) {
                 pattern.write('\\');
             }

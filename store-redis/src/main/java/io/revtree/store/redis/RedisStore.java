@@ -52,6 +52,8 @@ final class RedisStore implements KvStore {
     private static final int MOMENT_JUMP_MICROS_MAX = 1_000_000;
 
     private final RedisSettings settings;
+    private static final String REFS_PER_SCAN = "1000000";
+
     private final MasterClient master;
     private final RefHints hints = new RefHints();
     private final RedisRefWatch watch;
@@ -215,7 +217,7 @@ final class RedisStore implements KvStore {
     @Override
     public Map<String, byte[]> listRefs(String prefix) {
         Refs.checkPrefix(prefix);
-        List<?> all = (List<?>) Objects.requireNonNull(master.read(Command.of("HGETALL", keys.refs())));
+        List<?> all = readRefs(prefix);
         Map<String, byte[]> found = new HashMap<>();
         for (int i = 0; i < all.size(); i += 2) {
             String name = Command.text(all.get(i));
@@ -224,6 +226,27 @@ final class RedisStore implements KvStore {
             }
         }
         return found;
+    }
+
+    /**
+     * Returns names and values in turns, at least those with a prefix. The server filters them, since idle processes list a few refs every
+     * second. A scan that takes several commands could miss refs in a failover, so it is not continued.
+     */
+    private List<?> readRefs(String prefix) {
+        if (!prefix.isEmpty()) {
+            List<?> page = (List<?>) Objects.requireNonNull(master.read(Command.of(
+                    "HSCAN",
+                    keys.refs(),
+                    Command.utf8("0"),
+                    Command.utf8("MATCH"),
+                    RedisKeys.pattern(Command.utf8(prefix)),
+                    Command.utf8("COUNT"),
+                    Command.utf8(REFS_PER_SCAN))));
+            if (Command.text(page.get(0)).equals("0")) {
+                return (List<?>) page.get(1);
+            }
+        }
+        return (List<?>) Objects.requireNonNull(master.read(Command.of("HGETALL", keys.refs())));
     }
 
     @Override
