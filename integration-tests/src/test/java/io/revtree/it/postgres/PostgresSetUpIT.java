@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
@@ -109,6 +110,42 @@ class PostgresSetUpIT {
         try (KvStore store = KvStores.open(twoHosts + "&target_session_attrs=primary")) {
             assertThat(store.listRefs("")).hasSize(1);
         }
+    }
+
+    @Test
+    void aUserWhoMayOnlySelectIsToldOfTheMissingRightsAlone() {
+        assertWorks(KvStores.open(url()));
+        run(url(), "CREATE USER " + name + " PASSWORD 'x' IN ROLE pg_read_all_data");
+
+        try (KvStore store = KvStores.open(as(name + ":x", url()))) {
+            assertThatThrownBy(() -> store.compareAndSetRef("tags/a", null, bytes("x")))
+                    .isExactlyInstanceOf(StoreException.class)
+                    .hasMessageContainingAll("a user who may write", "GRANT")
+                    .hasMessageNotContainingAny("CREATE", "127.0.0.1");
+        }
+    }
+
+    @Test
+    void aPollReadsNoRefOutsideTheWatchedFolders() throws InterruptedException {
+        String database = newDatabase();
+        try (KvStore store = KvStores.open(database)) {
+            for (String ref : List.of("expiring/1/a", "heads/main", "tags/a")) {
+                assertThat(store.compareAndSetRef(ref, null, bytes("x"))).isTrue();
+            }
+        }
+        // The policy counts the rows that the user reads.
+        run(database, """
+                CREATE USER %s PASSWORD 'x' IN ROLE pg_read_all_data; CREATE SEQUENCE unwatched; GRANT ALL ON unwatched TO PUBLIC;
+                ALTER TABLE revtree_refs ENABLE ROW LEVEL SECURITY;
+                CREATE POLICY counting ON revtree_refs USING (CASE name WHEN 'heads/main' THEN true ELSE nextval('unwatched') > 0 END)""".formatted(name));
+
+        CountDownLatch polled = new CountDownLatch(1);
+        try (KvStore store = KvStores.open(as(name + ":x", database))) {
+            store.watchRefs("heads/main", hint -> polled.countDown());
+            polled.await();
+        }
+
+        assertThat(run(database, "SELECT nextval('unwatched') - 1")).isEqualTo("0");
     }
 
     @Test

@@ -35,7 +35,15 @@ record PostgresFaults(String place, PostgresTables tables) {
     private static final String PASSING = READ_ONLY + "|40...|53[23]00|55P03|57014";
 
     /** Translates the failure of a statement. {@code mayHaveWritten} is false if a repetition would do no harm. */
-    StoreException ofStatement(SQLException failure, boolean mayHaveWritten, boolean isReadOnlyUser) {
+    StoreException ofStatement(
+            SQLException failure, boolean mayHaveWritten, boolean isReadOnlyUser, boolean hasTables) {
+        if (hasTables && state(failure).equals("42501")) {
+            // A server that is meant to only read sends this to each writer, so it has no address.
+            return new StoreException(
+                    "PostgreSQL: " + words(failure) + "; connect as a user who may write, or let an administrator run: "
+                            + grant(),
+                    failure);
+        }
         String text = place + ": " + (isReadOnlyUser ? "the user may only read" : words(failure));
         if (isAnswerLost(failure)) {
             text += "; check the server, any synchronous standby, the network and requestTimeout";
@@ -53,12 +61,16 @@ record PostgresFaults(String place, PostgresTables tables) {
             case "42501", "3F000" ->
                 "; the user needs USAGE on an existing schema, and an administrator must run there: "
                         + tables.definition()
-                        + tables.sql("GRANT SELECT, INSERT, UPDATE, DELETE ON {blobs}, {refs}, {moments} TO the_user;");
+                        + grant();
             default -> "";
         };
         return state(failure).matches(PASSING) && !isReadOnlyUser
                 ? new StoreUnavailableException(text, failure)
                 : new StoreException(text, failure);
+    }
+
+    private String grant() {
+        return tables.sql("GRANT SELECT, INSERT, UPDATE, DELETE ON {blobs}, {refs}, {moments} TO the_user;");
     }
 
     /** Translates a failure to get a connection. Settings that worked before may work again, as after the rotation of a password. */

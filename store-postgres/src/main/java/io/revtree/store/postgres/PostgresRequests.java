@@ -123,7 +123,10 @@ final class PostgresRequests {
             if (PostgresFaults.hasLostPrimary(e) && !Thread.currentThread().isInterrupted()) {
                 connections.discardAll();
             }
-            throw faults.ofStatement(e, !repeatable && sent == statements.size(), isReadOnlyUser);
+            // The first request looks for the tables, and one other creates them.
+            boolean hasTables = searchPath != null
+                    && !statements.get(0).text().endsWith(faults.tables().definition());
+            throw faults.ofStatement(e, !repeatable && sent == statements.size(), isReadOnlyUser, hasTables);
         }
     }
 
