@@ -36,7 +36,7 @@ type Violation = Schemas['Violation'];
 type Violations = Pick<AnswerOf<'listViolations'>, 'violations' | 'violation_count'>;
 
 // History
-type Commit = Schemas['Commit'];
+type Commit = Schemas['Origin'];
 type Log<Entry = Commit> = Omit<AnswerOf<'log'>, 'commits'> & {commits: Entry[]};
 type Blame = Required<AnswerOf<'blame'>>;
 type Divergence = Schemas['ListedDivergence'];

@@ -498,7 +498,7 @@ public class ConfigBranch extends TreeEditor {
      *
      * @param path the path of the node
      * @return the commits of the node's own set fields, by proto name with dots for plain sub-messages
-     *     ({@code config.log_level})
+     *     ({@code config.log_level}); after a prune, some can be {@link ConfigSnapshot#isInexact inexact}
      */
     public SortedMap<String, Commit> blame(String path) {
         return head().blame(path);

@@ -311,6 +311,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     /**
      * Returns which commit set each field of a node to the value that it has here, as {@link ConfigBranch#blame(String)} does.
+     * After a prune, a commit can be {@link #isInexact inexact}.
      *
      * @param path the path of the node
      * @return the commits of the node's own set fields, by proto name with dots for plain sub-messages
@@ -330,6 +331,19 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public SortedMap<String, Commit> firstParentBlame(String path) {
         return fieldBlame(path, true);
+    }
+
+    /**
+     * Returns whether a commit from a blame or a path's log of this state is inexact: it follows pruned commits, and stands for their
+     * changes too. The change was made at or before it, possibly by another author. This reads nothing from the store.
+     *
+     * @param origin a commit that the blame or the log has returned
+     * @param isFirstParent true for {@link #firstParentBlame(String)} and logs, where a merge is exact even if the commits that it
+     *     brought are pruned
+     * @return whether the commit is only the latest possible origin
+     */
+    public boolean isInexact(Commit origin, boolean isFirstParent) {
+        return repository.commits().cuts().hasLostParent(origin, isFirstParent);
     }
 
     private SortedMap<String, Commit> fieldBlame(String path, boolean isFirstParent) {
@@ -373,7 +387,8 @@ public final class ConfigSnapshot extends AbstractConfigView {
                 new ValueTypes(tree.context().rootType(), schema().tree()::mergeKey, schema().secretFields());
         return new Blame(upToDate(), index, absolute(path), isFirstParent)
                 .ofLeaves(commit, tree, types, field).stream()
-                        .map(leaf -> new LeafOrigin(leaf.field(), leaf.pointer(), shown(leaf.commit())))
+                        .map(leaf ->
+                                new LeafOrigin(leaf.field(), leaf.pointer(), shown(leaf.commit()), leaf.isInexact()))
                         .toList();
     }
 

@@ -6,5 +6,18 @@ package io.revtree;
  * @param field the place of the leaf
  * @param pointer the same place in the JSON of the node (RFC 6901)
  * @param commit the commit that gave the leaf its present value
+ * @param isInexact whether the commit follows pruned ones, so that the leaf was set at or before it, possibly by another author
  */
-public record LeafOrigin(FieldPath field, String pointer, Commit commit) {}
+public record LeafOrigin(FieldPath field, String pointer, Commit commit, boolean isInexact) {
+
+    /**
+     * Creates an exact origin.
+     *
+     * @param field the place of the leaf
+     * @param pointer the same place in the JSON of the node
+     * @param commit the commit that gave the leaf its present value
+     */
+    public LeafOrigin(FieldPath field, String pointer, Commit commit) {
+        this(field, pointer, commit, false);
+    }
+}

@@ -3,12 +3,15 @@ package io.revtree.server;
 import static io.revtree.server.ServedNetwork.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.revtree.Retention;
 import io.revtree.v1.TreeProtos.BlameRequest;
 import io.revtree.v1.TreeProtos.BlameResponse;
 import io.revtree.v1.TreeProtos.Change;
 import io.revtree.v1.TreeProtos.DiffRequest;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +101,36 @@ class LeavesOverServerTest {
                     .extracting(
                             leaf -> blame.getCommitsOrThrow(leaf.getCommit()).getAuthor())
                     .containsExactly("Anna", "Ben");
+        }
+    }
+
+    @Test
+    void anOriginAfterPrunedCommitsIsMarked() {
+        network.root.prune(Retention.lastCommits(2));
+
+        JsonObject blame = json(network.get("/v1/blame?path=/listeners/web&leaves=true"));
+        for (String member : List.of("fields", "commits")) {
+            assertThat(blame.getAsJsonObject(member).asMap().values())
+                    .map(JsonElement::getAsJsonObject)
+                    .allMatch(commit -> commit.has("inexact")
+                            == commit.get("author").getAsString().equals("Anna"));
+        }
+        assertThat(blame.getAsJsonArray("leaves"))
+                .map(leaf -> leaf.getAsJsonObject().has("inexact"))
+                .endsWith(true, false);
+        assertThat(network.get("/v1/log?path=/listeners/web").body()).containsOnlyOnce("inexact");
+        assertThat(network.get("/v1/log").body()).doesNotContain("inexact");
+        try (GrpcClient client = GrpcClient.of(network.server.uri())) {
+            BlameRequest.Builder request = BlameRequest.newBuilder().setPath("/listeners/web");
+            assertThat(client.call("Blame", request.build(), BlameResponse.getDefaultInstance())
+                            .getFieldsMap()
+                            .values())
+                    .allMatch(
+                            commit -> commit.getInexact() == commit.getAuthor().equals("Anna"));
+            assertThat(client.call("Blame", request.setLeaves(true).build(), BlameResponse.getDefaultInstance())
+                            .getLeavesList())
+                    .map(leaf -> leaf.getInexact())
+                    .endsWith(true, false);
         }
     }
 

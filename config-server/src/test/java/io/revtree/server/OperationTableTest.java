@@ -161,6 +161,7 @@ class OperationTableTest {
         bind(FolderAnswer.class, TreeProtos.ApplyResponse.getDescriptor());
         bind(SchemaReport.class, TreeProtos.ChangeSchemaResponse.getDescriptor());
         bound.add(TreeProtos.ChangeSchemaResponse.getDescriptor().findFieldByName("result"));
+        bound.add(TreeProtos.CommitInfo.getDescriptor().findFieldByName("inexact")); // of blame and log
         bind(Reference.class, TreeProtos.Reference.getDescriptor());
 
         assertThat(unbound()).isEmpty();

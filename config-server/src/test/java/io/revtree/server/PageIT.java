@@ -420,7 +420,7 @@ class PageIT {
         Collected unusedCollected = network.root.collectGarbage();
         try (Browser browser = Browser.open(network.server)) {
             browser.go(DEVICE);
-            assertThat(browser.find("main tr", "vlan").getText()).contains("12");
+            assertThat(browser.find("main tr", "vlan").getText()).contains("12", "At or before");
             assertThat(browser.all("[aria-label^='Put back'][aria-label$=' vlan']"))
                     .isEmpty();
             assertThat(browser.find(".actions").getText()).doesNotContain("Compare");

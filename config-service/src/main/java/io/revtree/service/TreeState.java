@@ -168,6 +168,13 @@ public interface TreeState extends NodeReader {
      */
     List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent);
 
+    /**
+     * Returns whether a commit that a blame or a path's log of this state has returned stands for pruned commits too.
+     *
+     * @param isFirstParent as for the blame; true for a log
+     */
+    boolean isInexact(Commit origin, boolean isFirstParent);
+
     /** Returns whether a server has sent a commit to a reader of a part of the tree, who gets no hash of the content. */
     static boolean isPartial(Commit commit) {
         return commit.equals(commit.withoutRevision(commit.message()));

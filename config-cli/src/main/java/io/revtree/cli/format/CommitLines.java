@@ -36,6 +36,16 @@ public final class CommitLines {
         return String.join("\t", style.id(shortId(commit)), rest(commit, style));
     }
 
+    /** Returns the same columns for a change that may be from a pruned ancestor, so without author and message. */
+    public static String inexactLine(Commit commit, Style style) {
+        return String.join(
+                "\t",
+                style.id(shortId(commit)),
+                isHidden(commit) ? HIDDEN : style.time(commit.time()),
+                HIDDEN,
+                "(at or before this commit; earlier ones were pruned)");
+    }
+
     /** Returns the same columns, but with the whole id and the hash of the tree's content before them. */
     public static String longLine(Commit commit, Style style) {
         return String.join(

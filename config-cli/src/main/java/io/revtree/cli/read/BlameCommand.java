@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print the commit that set each value of a node.",
             "Each line has a field path, then the columns of log, separated by tabs. A list, map, Struct or Any is one line"
-                    + " as far as one commit has set all of it."
+                    + " as far as one commit has set all of it.",
+            "A value that may be from a pruned commit has no author, and the next kept commit."
         },
         footer = {"", "Examples:", "  revtree blame /devices/olt-01", "  revtree blame /listeners/web 'routes[2]'"})
 public final class BlameCommand extends ReadCommand {
@@ -64,8 +65,10 @@ public final class BlameCommand extends ReadCommand {
         }
         Style style = out.style();
         int width = lines.keySet().stream().mapToInt(String::length).max().orElse(0);
-        lines.forEach((value, commit) ->
-                out.line(style.place(style.column(value, width)) + "\t" + CommitLines.line(commit, style)));
+        lines.forEach((value, commit) -> out.line(style.place(style.column(value, width)) + "\t"
+                + (state.isInexact(commit, false)
+                        ? CommitLines.inexactLine(commit, style)
+                        : CommitLines.line(commit, style))));
     }
 
     private void addFields(TreeState state, Map<String, Commit> lines) {

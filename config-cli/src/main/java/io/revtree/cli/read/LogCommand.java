@@ -83,14 +83,23 @@ public final class LogCommand extends ReadCommand {
                 !TreeState.isPartial(state.commit()) && path == null && authors.isEmpty() && message == null;
         long most = limit == null ? Long.MAX_VALUE : limit;
         long printed = 0;
+        List<String> inexact = new ArrayList<>();
         long next = -1; // expected sequence number if no commit was pruned; -1 if unknown
         try (Stream<Commit> commits = state.log(query)) {
             for (Commit commit : (Iterable<Commit>) commits.limit(most)::iterator) {
                 pruned(next - commit.sequence(), out);
                 out.line(whole ? CommitLines.longLine(commit, out.style()) : CommitLines.line(commit, out.style()));
+                if (path != null && state.isInexact(commit, true)) {
+                    inexact.add(CommitLines.shortId(commit));
+                }
                 next = showsGaps ? commit.sequence() - 1 : -1;
                 printed++;
             }
+        }
+        if (!inexact.isEmpty()) {
+            out.flush();
+            note("the change of " + path + " in " + String.join(", ", inexact)
+                    + " may be from a pruned commit, by another author");
         }
         if (path != null && printed == 0) {
             checkExists(state, path);

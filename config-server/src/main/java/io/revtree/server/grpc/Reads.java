@@ -149,7 +149,9 @@ final class Reads {
                 .withMessage(optional(request.getMessage()));
         LogPage page = state.log(query, limit);
         LogResponse.Builder response = LogResponse.newBuilder();
-        page.commits().forEach(commit -> response.addCommits(TreeMessages.commit(commit)));
+        page.commits()
+                .forEach(commit -> response.addCommits(
+                        TreeMessages.origin(commit, query.path() != null && state.isInexact(commit, true))));
         Commit next = page.next();
         if (next != null) {
             // Ages become instants, so all pages cover the same period.
@@ -201,7 +203,8 @@ final class Reads {
         }
         BlameResponse.Builder response = BlameResponse.newBuilder();
         state.blame(path, request.getFirstParent(), request.getCleared())
-                .forEach((field, commit) -> response.putFields(field, TreeMessages.commit(commit)));
+                .forEach((field, commit) -> response.putFields(
+                        field, TreeMessages.origin(commit, state.isInexact(commit, request.getFirstParent()))));
         return response.build();
     }
 

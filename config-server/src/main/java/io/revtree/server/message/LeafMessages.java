@@ -49,9 +49,10 @@ public final class LeafMessages {
             response.addLeaves(TreeProtos.LeafOrigin.newBuilder()
                     .setField(origin.field().toString())
                     .setPointer(origin.pointer())
-                    .setCommit(id));
+                    .setCommit(id)
+                    .setInexact(origin.isInexact()));
             if (!response.containsCommits(id)) {
-                response.putCommits(id, TreeMessages.commit(origin.commit()));
+                response.putCommits(id, TreeMessages.origin(origin.commit(), origin.isInexact()));
             }
         }
         return response.build();

@@ -37,6 +37,13 @@ public final class TreeMessages {
         return filled(TreeProtos.CommitInfo.newBuilder(), commit).build();
     }
 
+    /** Returns a commit to which a blame or a path's log attributes a change. */
+    public static TreeProtos.CommitInfo origin(Commit commit, boolean isInexact) {
+        return filled(TreeProtos.CommitInfo.newBuilder(), commit)
+                .setInexact(isInexact)
+                .build();
+    }
+
     static Timestamp time(Instant time) {
         return Timestamp.newBuilder()
                 .setSeconds(time.getEpochSecond())

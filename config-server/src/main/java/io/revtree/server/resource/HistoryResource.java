@@ -14,13 +14,14 @@ import io.revtree.server.http.TreeUrl;
 import io.revtree.service.Comparison;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.TreeState;
-import io.revtree.service.json.LeafJson;
+import io.revtree.service.json.OriginJson;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.LogArguments;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class HistoryResource {
             for (Commit commit : page.commits()) {
                 out.beginObject();
                 TreeJson.PLAIN.members(out, commit);
+                OriginJson.mark(out, path != null && state.isInexact(commit, true));
                 if (shown > 0) {
                     TreeJson.schemaChanges(out, call.tree().schemaChanges(commit));
                     json.member(out, "changes", call.tree().summary(commit, path, shown));
@@ -129,16 +131,17 @@ public final class HistoryResource {
         String field = call.parameters().text("field");
         boolean hasLeaves = call.parameters().flag("leaves");
         call.parameters().refuseOthers();
+        Predicate<Commit> isInexact = commit -> state.isInexact(commit, isFirstParent);
         if (field != null) {
             List<LeafOrigin> leaves = state.blame(path, FieldPath.parse(field), isFirstParent);
-            return Reply.object(out -> LeafJson.origins(out, leaves));
+            return Reply.object(out -> OriginJson.leaves(out, leaves, isInexact));
         }
         SortedMap<String, Commit> fields = state.blame(path, isFirstParent, hasCleared);
         List<LeafOrigin> leaves = hasLeaves ? state.blame(path, FieldPath.NODE, isFirstParent) : null;
         return Reply.object(out -> {
-            TreeJson.PLAIN.member(out, "fields", fields);
+            OriginJson.commits(out, "fields", fields, isInexact);
             if (leaves != null) {
-                LeafJson.origins(out, leaves);
+                OriginJson.leaves(out, leaves, isInexact);
             }
         });
     }

@@ -22,6 +22,7 @@ import io.revtree.service.bind.Adapter;
 import io.revtree.service.bind.Member;
 import io.revtree.service.bind.NextPage;
 import io.revtree.service.bind.RecordType;
+import io.revtree.service.json.OriginJson;
 import io.revtree.service.json.TreeJson;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,15 +164,15 @@ record Answers(ReceivedSchemas schemas) {
         return commits;
     }
 
-    List<LeafOrigin> origins(JsonObject blame) {
-        Map<String, Commit> commits = commits(member(blame, "commits"));
+    static List<LeafOrigin> origins(JsonObject blame, Map<String, Commit> commits) {
         return list(
                 blame,
                 "leaves",
                 leaf -> new LeafOrigin(
                         FieldPath.parse(text(leaf, "field")),
                         text(leaf, "pointer"),
-                        Objects.requireNonNull(commits.get(text(leaf, "commit")))));
+                        Objects.requireNonNull(commits.get(text(leaf, "commit"))),
+                        leaf.has(OriginJson.INEXACT)));
     }
 
     Message node(JsonElement value) {

@@ -3,6 +3,7 @@ package io.revtree.service.client;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.FoundNode;
@@ -22,6 +23,7 @@ import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
 import io.revtree.service.Unrevealed;
+import io.revtree.service.json.OriginJson;
 import io.revtree.service.operation.TreeOperations.FindNodes;
 import io.revtree.service.operation.TreeOperations.NodePage;
 import io.revtree.service.operation.TreeOperations.SearchText;
@@ -35,9 +37,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,6 +63,11 @@ class RemoteState implements TreeState {
     final Answers answers;
     private final Commit commit;
     private final Schema schema;
+
+    /** The origins that the server has marked so far; at most two for each gap in the history. */
+    private final Set<Origin> inexact = ConcurrentHashMap.newKeySet();
+
+    private record Origin(CommitId commit, boolean isFirstParent) {}
 
     /** @param state an answer of {@code /v1/state} */
     RemoteState(Connection connection, Answers answers, JsonObject state) {
@@ -243,7 +253,7 @@ class RemoteState implements TreeState {
         return pages(
                 (@Nullable JsonObject before, @Nullable Commit last) ->
                         log(query, before == null ? commit.id().toString() : nextCommit(before)),
-                page -> Answers.list(page, "commits", answers::commit));
+                page -> Answers.list(page, "commits", entry -> origin(entry, true)));
     }
 
     @Override
@@ -271,13 +281,37 @@ class RemoteState implements TreeState {
     public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
         return connection.json(
                 read("blame", path).flag("first_parent", isFirstParent).flag("cleared", hasCleared),
-                answer -> answers.commits(Answers.member(answer, "fields")));
+                answer -> origins(answer, "fields", isFirstParent));
     }
 
     @Override
     public List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent) {
         ApiRequest request = read("blame", path).flag("first_parent", isFirstParent);
-        return connection.json(request.with("field", field), answers::origins);
+        return connection.json(
+                request.with("field", field),
+                answer -> Answers.origins(answer, origins(answer, "commits", isFirstParent)));
+    }
+
+    @Override
+    public boolean isInexact(Commit origin, boolean isFirstParent) {
+        return inexact.contains(new Origin(origin.id(), isFirstParent));
+    }
+
+    private SortedMap<String, Commit> origins(JsonObject blame, String member, boolean isFirstParent) {
+        SortedMap<String, Commit> origins = new TreeMap<>();
+        Answers.member(blame, member)
+                .getAsJsonObject()
+                .asMap()
+                .forEach((name, entry) -> origins.put(name, origin(entry.getAsJsonObject(), isFirstParent)));
+        return origins;
+    }
+
+    private Commit origin(JsonObject entry, boolean isFirstParent) {
+        Commit origin = answers.commit(entry);
+        if (entry.has(OriginJson.INEXACT)) {
+            inexact.add(new Origin(origin.id(), isFirstParent));
+        }
+        return origin;
     }
 
     /** Returns the items of all pages, for a route whose pages continue after their last item. */

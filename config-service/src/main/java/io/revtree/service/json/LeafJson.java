@@ -1,15 +1,11 @@
 package io.revtree.service.json;
 
 import com.google.gson.stream.JsonWriter;
-import io.revtree.Commit;
 import io.revtree.FieldValue;
 import io.revtree.LeafChange;
-import io.revtree.LeafOrigin;
 import io.revtree.internal.proto.value.ChangedLeaf;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writer of the members of answers that are about single leaves of nodes. */
@@ -52,22 +48,5 @@ public final class LeafJson {
             }
             out.endObject();
         }
-    }
-
-    /** Writes the members {@code leaves} and {@code commits} of a blame. Each commit stands once, however many leaves it has set. */
-    public static void origins(JsonWriter out, List<LeafOrigin> origins) throws IOException {
-        Map<String, Commit> commits = new LinkedHashMap<>();
-        out.name("leaves").beginArray();
-        for (LeafOrigin origin : origins) {
-            String id = origin.commit().id().toString();
-            commits.put(id, origin.commit());
-            out.beginObject();
-            out.name("field").value(origin.field().toString());
-            out.name("pointer").value(origin.pointer());
-            out.name("commit").value(id);
-            out.endObject();
-        }
-        out.endArray();
-        TreeJson.PLAIN.member(out, "commits", commits);
     }
 }

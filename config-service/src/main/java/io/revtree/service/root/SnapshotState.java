@@ -249,4 +249,9 @@ class SnapshotState implements TreeState {
                 : reading(path).blame(path);
         return hasCleared ? ClearedParts.addTo(blame, root, snapshot, path) : blame;
     }
+
+    @Override
+    public boolean isInexact(Commit origin, boolean isFirstParent) {
+        return snapshot.isInexact(origin, isFirstParent);
+    }
 }

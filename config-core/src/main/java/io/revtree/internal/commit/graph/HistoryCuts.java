@@ -1,5 +1,7 @@
 package io.revtree.internal.commit.graph;
 
+import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.CorruptObjectException;
 import io.revtree.LimitExceededException;
 import io.revtree.internal.proto.wire.ByteReader;
@@ -105,6 +107,16 @@ public final class HistoryCuts {
     public List<BlobId> parents(CommitObject commit) {
         Cut cut = at(commit.id());
         return cut == null ? commit.parents() : cut.parents();
+    }
+
+    /** Returns whether a commit has lost its first parent, or any parent. A cut of a commit that was brought back may have lost none. */
+    public boolean hasLostParent(Commit commit, boolean isFirstParent) {
+        Cut cut = at(commit.id().blob());
+        if (cut == null || commit.parents().isEmpty()) {
+            return false;
+        }
+        List<BlobId> own = commit.parents().stream().map(CommitId::blob).toList();
+        return isFirstParent ? !own.get(0).equals(cut.line()) : !cut.parents().containsAll(own);
     }
 
     /**

@@ -106,8 +106,11 @@ public final class Blame {
         Commit[] commits = new Commit[leaves.size()];
         search(newest, tree, new OpenLeaves(types, value, LeafSet.of(leaves), commits));
         return IntStream.range(0, commits.length)
-                .mapToObj(
-                        i -> new LeafOrigin(leaves.get(i).path(), leaves.get(i).pointer(), commits[i]))
+                .mapToObj(i -> new LeafOrigin(
+                        leaves.get(i).path(),
+                        leaves.get(i).pointer(),
+                        commits[i],
+                        repository.commits().cuts().hasLostParent(commits[i], isFirstParent)))
                 .toList();
     }
 

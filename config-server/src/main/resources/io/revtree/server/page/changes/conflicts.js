@@ -5,7 +5,7 @@ import {Pair} from '../data/pairs.js';
 import {shortLabel, stepsOf, valueAt} from '../data/pointers.js';
 import {idOf, isAboutChildren, valueOn} from '../client/conflict-sides.js';
 import {secretNote} from '../widgets/secrets.js';
-import {firstLine, shown, time} from '../widgets/values.js';
+import {firstLine, inexactOrigin, shown, time} from '../widgets/values.js';
 import {yaml} from '../widgets/yaml-lines.js';
 import {changes, pairOf} from './changes.js';
 import {difference} from './difference.js';
@@ -95,9 +95,11 @@ export function conflictList(conflicts, names) {
  * @param {Commit} commit
  */
 const author = (commit) =>
-  html`<p class="by">
-    <b><bdi>${commit.author}</bdi></b> ${time(commit.time)} <bdi>${firstLine(commit)}</bdi>
-  </p>`;
+  commit.inexact
+    ? html`<p class="by">${inexactOrigin(commit)}</p>`
+    : html`<p class="by">
+        <b><bdi>${commit.author}</bdi></b> ${time(commit.time)} <bdi>${firstLine(commit)}</bdi>
+      </p>`;
 
 /**
  * Shows the end of a conflict's field path, with the name of the element that it lies in.

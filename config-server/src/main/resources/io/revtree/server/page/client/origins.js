@@ -31,7 +31,10 @@ import {stateAt} from './states.js';
 export const arrival = ({commit, merge}) => merge ?? commit;
 
 /** @type {(here: Commit, author: Commit | undefined) => Source} */
-const sourceOf = (here, author = here) => ({commit: author, merge: author.id === here.id ? null : here});
+const sourceOf = (here, author = here) => ({
+  commit: author,
+  merge: author.id === here.id && author.inexact === here.inexact ? null : here,
+});
 
 /**
  * Returns who set the fields and leaves of a node in a state.

@@ -35,7 +35,7 @@ const names = (some) => some.map((field) => field.name).join(', ');
 
 /** @param {Source} source */
 const setBy = ({commit, merge}) =>
-  html`${commitLink(commit)}${merge ? html`<div class="merged">merged by ${commitLink(merge)}</div>` : nothing}`;
+  html`${commitLink(commit)}${merge ? html`<div class="merged">merged ${merge.inexact ? '' : 'by '}${commitLink(merge)}</div>` : nothing}`;
 
 /** @type {(one: Source | undefined, other: Source | undefined) => boolean} */
 const isSame = (one, other) => one?.commit.id === other?.commit.id;

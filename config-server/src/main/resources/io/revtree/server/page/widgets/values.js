@@ -104,12 +104,21 @@ export const HIDDEN_COMMIT = 'A commit outside of what you may read';
 export const isHidden = ({author, time: made}) => !author && !Date.parse(made);
 
 /**
+ * Shows the origin of a change that may be from a pruned commit.
+ * @param {Commit} commit the next kept commit
+ */
+export const inexactOrigin = (commit) =>
+  html`<span>At or before</span> ${time(commit.time)} <span>(history pruned)</span>`;
+
+/**
  * Shows a commit's author, time and first line, as a link to it.
  * @param {Commit} commit
  */
 export const commitLink = (commit) =>
   isHidden(commit)
     ? html`<a class="commit" href=${places.link(`/commit/${commit.id}`)}><span>${HIDDEN_COMMIT}</span></a>`
-    : html`<a class="commit" href=${places.link(`/commit/${commit.id}`)} title=${commit.message || nothing}
-        ><b>${commit.author}</b> ${time(commit.time)} <span>${firstLine(commit)}</span></a
-      >`;
+    : commit.inexact
+      ? html`<a class="commit" href=${places.link(`/commit/${commit.id}`)}>${inexactOrigin(commit)}</a>`
+      : html`<a class="commit" href=${places.link(`/commit/${commit.id}`)} title=${commit.message || nothing}
+          ><b>${commit.author}</b> ${time(commit.time)} <span>${firstLine(commit)}</span></a
+        >`;
