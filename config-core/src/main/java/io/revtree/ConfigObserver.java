@@ -86,6 +86,13 @@ public interface ConfigObserver {
     default void collected(Collected result) {}
 
     /**
+     * Called when a run of {@link ScheduledPruning} has failed. The next run tries again.
+     *
+     * @param fault the failure of the prune or of the garbage collection
+     */
+    default void cleaningFailed(Throwable fault) {}
+
+    /**
      * Called when an after hook failed, or took longer than the root's {@code hookTimeout}. The commit stands, and
      * other hooks are called.
      *

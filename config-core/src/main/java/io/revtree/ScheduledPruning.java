@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +37,7 @@ public final class ScheduledPruning implements AutoCloseable {
     private static final int CLOCK_SKEW_SECONDS_MAX = 60;
 
     private final ConfigRoot root;
-    private final Supplier<Retention> retention;
+    private final @Nullable Supplier<Retention> retention;
     private final Duration interval;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
         Thread daemon = new Thread(work, "revtree-pruning");
@@ -43,14 +45,14 @@ public final class ScheduledPruning implements AutoCloseable {
         return daemon;
     });
 
-    private ScheduledPruning(ConfigRoot root, Supplier<Retention> retention, Duration interval) {
+    private ScheduledPruning(ConfigRoot root, @Nullable Supplier<Retention> retention, Duration interval) {
         this.root = root;
         this.retention = retention;
         this.interval = interval;
     }
 
     /**
-     * Starts to prune a tree regularly. A failure is logged, and the next time is tried again.
+     * Starts to prune a tree regularly. Each run is logged. A failure also goes to {@link ConfigObserver#cleaningFailed}, and ends nothing.
      *
      * @param root the tree, which must stay open until this is closed
      * @param retention returns what to keep; it is asked each time, because a rule such as {@link Retention#since} names
@@ -60,6 +62,23 @@ public final class ScheduledPruning implements AutoCloseable {
      * @throws IllegalArgumentException if the interval is less than a millisecond or more than a thousand years
      */
     public static ScheduledPruning start(ConfigRoot root, Supplier<Retention> retention, Duration interval) {
+        return schedule(root, Objects.requireNonNull(retention, "retention"), interval);
+    }
+
+    /**
+     * Starts to collect garbage regularly, as {@link #start} does, but keeps all history.
+     *
+     * @param root the tree, which must stay open until this is closed
+     * @param interval the time between the end of one run and the start of the next; the first run is within it
+     * @return the thread, to be closed before the root
+     * @throws IllegalArgumentException if the interval is less than a millisecond or more than a thousand years
+     */
+    public static ScheduledPruning startCollecting(ConfigRoot root, Duration interval) {
+        return schedule(root, null, interval);
+    }
+
+    private static ScheduledPruning schedule(
+            ConfigRoot root, @Nullable Supplier<Retention> retention, Duration interval) {
         if (interval.compareTo(Duration.ofMillis(1)) < 0 || interval.compareTo(Retention.AGE_MAX) > 0) {
             throw new IllegalArgumentException(
                     "the interval between two prunes is at least 1 ms and at most a thousand years, not " + interval);
@@ -72,18 +91,33 @@ public final class ScheduledPruning implements AutoCloseable {
     }
 
     private void run() {
+        String step = "prune old commits";
         try {
-            Retention rule = retention.get();
-            // The moment may come from either clock, or from a commit of a machine whose clock is a little ahead.
-            Instant now = Collections.max(
-                    List.of(Instant.now(), root.repository().settings().clock().instant()));
-            root.prune(rule.notAfter(now.plusSeconds(CLOCK_SKEW_SECONDS_MAX)));
-            root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(OBJECTS_PER_SECOND_MAX));
+            if (retention != null) {
+                prune(retention.get());
+            }
+            step = "collect garbage";
+            Collected collected =
+                    root.collectGarbage(CollectOptions.standard().withObjectsPerSecondMax(OBJECTS_PER_SECOND_MAX));
+            LOG.info("collected garbage: deleted {} objects, kept {}", collected.dead(), collected.live());
         } catch (Throwable e) { // whatever fails, even for lack of memory, the next time must come
             if (!thread.isShutdown()) {
-                LOG.warn("could not prune old commits; the next try is in {}", interval, e);
+                LOG.warn("could not {}; the next try is in {}", step, interval, e);
+                root.repository().settings().observer().cleaningFailed(e);
             }
         }
+    }
+
+    private void prune(Retention rule) {
+        // The moment may come from either clock, or from a commit of a machine whose clock is a little ahead.
+        Instant now = Collections.max(
+                List.of(Instant.now(), root.repository().settings().clock().instant()));
+        Pruned pruned = root.prune(rule.notAfter(now.plusSeconds(CLOCK_SKEW_SECONDS_MAX)));
+        LOG.info(
+                "pruned the history: dropped {} commits{}, kept {}",
+                pruned.dropped(),
+                pruned.newest() == null ? "" : " up to " + pruned.newest().time(),
+                pruned.kept());
     }
 
     /** Ends the thread. A prune or collection in progress is interrupted, which is safe. */

@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScheduledPruningTest {
 
@@ -38,6 +40,35 @@ class ScheduledPruningTest {
             deleted.await();
             pruning.close();
             assertThat(root.log().map(Commit::sequence)).containsExactly(2L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachRunIsLoggedAndACollectionAloneKeepsTheHistory(boolean prunes) throws InterruptedException {
+        CountDownLatch runs = new CountDownLatch(2);
+        ConfigObserver observer = new ConfigObserver() {
+            @Override
+            public void collected(Collected result) {
+                runs.countDown();
+            }
+        };
+        try (KvStore store = Sample.store();
+                ConfigRoot root = ConfigRoot.builder(store).observer(observer).create(Sample.base());
+                CapturedLog log = new CapturedLog()) {
+            Sample.set(root, "1", "2.0");
+            Sample.set(root, "1", "3.0");
+            Duration interval = Duration.ofMillis(5);
+
+            ScheduledPruning pruning = prunes
+                    ? ScheduledPruning.start(root, () -> LATEST, interval)
+                    : ScheduledPruning.startCollecting(root, interval);
+            runs.await();
+            pruning.close();
+
+            assertThat(root.log()).hasSize(prunes ? 1 : 3);
+            assertThat(log.text())
+                    .contains("collected garbage: deleted", prunes ? "dropped 2 commits up to" : "deleted 0 objects");
         }
     }
 

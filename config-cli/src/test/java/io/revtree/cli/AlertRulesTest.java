@@ -14,6 +14,8 @@ import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
 import io.revtree.MergeConflictException;
 import io.revtree.Registration;
+import io.revtree.Retention;
+import io.revtree.ScheduledPruning;
 import io.revtree.UnknownCommitException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
@@ -41,6 +43,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -117,6 +120,7 @@ class AlertRulesTest {
             loseACommit();
             conflict();
             blockAListener();
+            failToPrune();
             Files.writeString(access, "rules: 7");
             expect("server_access_broken 1.0", "RevtreeAccessFileBroken");
             Files.writeString(access, RULES);
@@ -238,6 +242,15 @@ class AlertRulesTest {
             released.complete(true);
             expect("listeners_behind_commits 0.0");
         }
+    }
+
+    private void failToPrune() {
+        ScheduledPruning pruning =
+                ScheduledPruning.start(served, () -> Retention.since(Instant.MAX), Duration.ofMillis(50));
+        try (pruning) {
+            RunningCommand.await(() -> !scrape().contains("cleaning_failures_total 0.0"), this::scrape);
+        }
+        expect("cleaning_failures_total", "RevtreeCleaningFailed");
     }
 
     private void loseAnAnswer() {

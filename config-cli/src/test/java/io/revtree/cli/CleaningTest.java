@@ -87,7 +87,7 @@ class CleaningTest {
         cli.run("get", "/devices/olt-1", "--at", "main~3").fails(1, "pruned");
         cli.run("get", "/devices/olt-1", "--at", "small").succeeds();
         cli.run("export").succeeds();
-        cli.run("prune").succeeds();
+        cli.run("prune", "--last", "1").succeeds();
     }
 
     @Test

@@ -46,6 +46,7 @@ public final class RevtreeMetrics implements ConfigObserver {
     private final Counter confirmed;
     private final Counter rolledBack;
     private final Counter setbacks;
+    private final Counter cleaningFailures;
     private volatile Supplier<RootStatistics> statistics = () -> NONE;
     private volatile double commitsKept = Double.NaN;
     private volatile double objectsKept = Double.NaN;
@@ -83,6 +84,10 @@ public final class RevtreeMetrics implements ConfigObserver {
         // These exist from the start, or an alert would miss the first increase.
         this.setbacks = Counter.builder("revtree.store.setbacks")
                 .description("Signs that the store has lost acknowledged writes")
+                .tags(this.tags)
+                .register(registry);
+        this.cleaningFailures = Counter.builder("revtree.cleaning.failures")
+                .description("Scheduled prunes and garbage collections that failed")
                 .tags(this.tags)
                 .register(registry);
         this.confirmed = deadlineCounter("confirmed");
@@ -201,6 +206,11 @@ public final class RevtreeMetrics implements ConfigObserver {
     @Override
     public void collected(Collected result) {
         objectsKept = result.live();
+    }
+
+    @Override
+    public void cleaningFailed(Throwable fault) {
+        cleaningFailures.increment();
     }
 
     @Override

@@ -207,6 +207,7 @@ public final class RevtreeServer implements AutoCloseable {
         private boolean isBehindProxy;
         private boolean isUnsafe;
         private boolean isStrict;
+        private boolean collectsGarbage;
         private String pathPrefix = "";
         private String treeName = "";
         private boolean hasLogin = true;
@@ -517,6 +518,16 @@ public final class RevtreeServer implements AutoCloseable {
         }
 
         /**
+         * Collects garbage every hour while the server runs, and drops no history. A {@link #retention} includes this.
+         *
+         * @return this builder
+         */
+        public Builder collectGarbage() {
+            collectsGarbage = true;
+            return this;
+        }
+
+        /**
          * Sets whether the server {@link ConfigRoot#keepDeadlines keeps the deadlines} of commits that other processes have made, and
          * runs the reconcilers for agents before one asks it. A server that cannot write to its store must not. Its root keeps those of its own commits in any case.
          *
@@ -675,6 +686,8 @@ public final class RevtreeServer implements AutoCloseable {
             }
             if (retention != null) {
                 toClose.add(pruning(retention));
+            } else if (collectsGarbage) {
+                toClose.add(ScheduledPruning.startCollecting(root, PRUNING_INTERVAL));
             }
             return new RevtreeServer(jetty, toClose, sessions, known, uri(connector), isOpenToOthers);
         }

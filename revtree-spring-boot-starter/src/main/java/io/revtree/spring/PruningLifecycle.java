@@ -5,10 +5,14 @@ import io.revtree.Retention;
 import io.revtree.ScheduledPruning;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /** Prunes old commits while the application runs, as {@code revtree.retention.*} says. */
 final class PruningLifecycle implements SmartLifecycle {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PruningLifecycle.class);
 
     private final ConfigRoot root;
     private final RevtreeProperties.Retention rules;
@@ -24,6 +28,10 @@ final class PruningLifecycle implements SmartLifecycle {
         if (rules.commits() != null || rules.age() != null) {
             try {
                 Retention unused = retention(); // a wrong rule stops the start, instead of each prune in the background
+                Duration age = rules.age();
+                if (age != null && age.toMinutes() > 0 && age.toHours() == 0) {
+                    LOG.warn("revtree.retention.age is {} minutes; for months, give days, as in 180d", age.toMinutes());
+                }
                 pruning = ScheduledPruning.start(root, this::retention, rules.interval());
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("revtree.retention: " + e.getMessage(), e);

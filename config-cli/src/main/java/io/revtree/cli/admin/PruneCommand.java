@@ -24,7 +24,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,6 +39,8 @@ import picocli.CommandLine.Option;
             "The newest commit of each branch, tagged and pinned commits, and the common ancestors that merges need are"
                     + " always kept. With several options, a commit is kept if any of them keeps it. Kept commits have"
                     + " their complete trees.",
+            "By default, nothing else is kept: without --last or --since, each branch that has no --keep loses its history."
+                    + " The command then asks on a terminal, and otherwise warns.",
             "Dropped commits can still be read by their ids until the grace period ends. After that, gc frees their"
                     + " space."
         },
@@ -52,6 +56,7 @@ public final class PruneCommand extends StoreCommand {
     /** The ages up to which commits can be kept. */
     static final String AGES = "from 0s to a thousand years";
 
+    private static final int NAMES_MAX = 5;
     private static final String SINCE = "--since must be " + TimeText.FORMS;
     private static final String GRACE = "--grace must be a number followed by d, h, m or s, such as 12h";
 
@@ -88,11 +93,16 @@ public final class PruneCommand extends StoreCommand {
     protected void run(Output out) {
         Retention retention = retention();
         try (OpenTree tree = open(dryRun)) {
-            checkKept(tree.root().branches().keySet());
+            Set<String> existing = tree.root().branches().keySet();
+            checkKept(existing);
             ProgressPrinter<PruneProgress> progressPrinter = new ProgressPrinter<>(
                     terminal(),
                     progress -> (progress.kept() + progress.dropped()) + " commits checked, " + progress.dropped()
                             + " to be dropped");
+            String doubt = dryRun ? null : doubt(retention, existing);
+            if (doubt != null) {
+                ask(tree.root().previewPrune(retention, progressPrinter), doubt);
+            }
             Pruned pruned = dryRun
                     ? tree.root().previewPrune(retention, progressPrinter)
                     : tree.root().prune(retention, progressPrinter);
@@ -112,6 +122,49 @@ public final class PruneCommand extends StoreCommand {
             }
             out.flush();
             noteWaiting(tree);
+        }
+    }
+
+    /** Returns why the options may drop more than the user means; null if they are clear. */
+    private @Nullable String doubt(Retention retention, Set<String> existing) {
+        Set<String> unnamed = new TreeSet<>(existing);
+        unnamed.removeAll(retention.branches().keySet());
+        if (last == null && since == null && !unnamed.isEmpty()) {
+            return "without --last or --since, the history of " + names(unnamed)
+                    + " is not kept; give one of them, or --last 1 if that is meant";
+        }
+        unnamed.remove(branch());
+        if (namedBranch() != null && !unnamed.isEmpty()) {
+            return "despite --branch, the command also prunes " + names(unnamed)
+                    + "; --keep BRANCH:N sets the retention of one branch";
+        }
+        return since == null ? null : doubtOfAge("--since", since);
+    }
+
+    /** Returns the warning for a valid age whose unit can be mistaken; null for any other. */
+    static @Nullable String doubtOfAge(String option, String age) {
+        if (!age.endsWith("m")) {
+            return null;
+        }
+        Duration time = TimeText.duration(age);
+        return option + " " + age + " means minutes, not months; write " + time.toMinutes() * 30 + "d for months, or "
+                + time.toSeconds() + "s if minutes are meant";
+    }
+
+    private static String names(Set<String> names) {
+        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
+    }
+
+    private void ask(Pruned preview, String doubt) {
+        if (preview.oldest() == null || preview.newest() == null) {
+            return;
+        }
+        String loss = "this drops " + Text.count(preview.dropped(), "commit", "commits") + " for good ("
+                + preview.oldest().time().truncatedTo(ChronoUnit.SECONDS) + " to "
+                + preview.newest().time().truncatedTo(ChronoUnit.SECONDS) + "), and keeps " + preview.kept();
+        if (!terminal().askOrWarn(loss + ": " + doubt, "Prune?")) {
+            throw new CommandFault("nothing was dropped");
         }
     }
 

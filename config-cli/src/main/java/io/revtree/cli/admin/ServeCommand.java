@@ -7,12 +7,13 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.revtree.Commit;
 import io.revtree.Keyring;
-import io.revtree.Retention;
 import io.revtree.cli.command.Author;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.OpenTree;
 import io.revtree.cli.command.StoreCommand;
+import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
@@ -23,13 +24,13 @@ import io.revtree.server.AccessFile;
 import io.revtree.server.BrokenAccessFileException;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.ServerMetrics;
-import io.revtree.service.request.TimeText;
+import io.revtree.service.text.Text;
 import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -52,7 +53,7 @@ import picocli.CommandLine.Option;
             "  revtree serve",
             "  revtree serve --access access.yaml",
             "  revtree serve --listen 0.0.0.0:7380 --cert server.crt --key server.key --host config.example",
-            "  revtree serve --listen 0.0.0.0:7380 --behind-proxy --host config.example --retention 30d"
+            "  revtree serve --listen 0.0.0.0:7380 --behind-proxy --host config.example --gc"
         })
 public final class ServeCommand extends StoreCommand {
 
@@ -152,11 +153,8 @@ public final class ServeCommand extends StoreCommand {
             description = "Another site whose pages may call the server, such as https://console.example. Repeatable.")
     private List<String> origins = List.of();
 
-    @Option(
-            names = "--retention",
-            paramLabel = "AGE",
-            description = "Prune commits that are older than this, such as 30d, and collect garbage, every hour.")
-    private @Nullable String retention;
+    @Mixin
+    private CleaningOptions cleaning = new CleaningOptions();
 
     @Mixin
     private TokenFiles tokens = new TokenFiles();
@@ -171,8 +169,13 @@ public final class ServeCommand extends StoreCommand {
     @SuppressWarnings("try") // the gauges only need closing
     protected void run(Output out) {
         String name = author.name(terminal());
-        Duration age = retention == null ? null : age(retention);
+        CleaningOptions.Schedule wanted = cleaning.schedule(terminal());
         String url = store().urlToWrite();
+        boolean isReadOnly = StoreUrl.parse(url).flag("readonly", false);
+        CleaningOptions.Schedule schedule = isReadOnly ? CleaningOptions.Schedule.NONE : wanted;
+        if (terminal().canAsk()) {
+            askOrWarn(schedule.doubt());
+        }
         Keyring keyring = keyFile.read(terminal());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (CommandEnd end = new CommandEnd(SECONDS_TO_CLOSE);
@@ -185,10 +188,10 @@ public final class ServeCommand extends StoreCommand {
             }
             List.<MeterBinder>of(pauses, new JvmMemoryMetrics(), new ProcessorMetrics(), new UptimeMetrics())
                     .forEach(metrics -> metrics.bindTo(registry));
-            boolean isReadOnly = StoreUrl.parse(url).flag("readonly", false);
+            String shownName = treeName == null ? store().treeName() : treeName;
             RevtreeServer.Builder settings = RevtreeServer.builder(tree.root())
                     .store(tree.store())
-                    .treeName(treeName == null ? store().treeName() : treeName)
+                    .treeName(shownName)
                     .keepDeadlines(!isReadOnly)
                     .tokens(tokens.open(terminal()))
                     .metrics(new ServerMetrics(registry));
@@ -198,9 +201,7 @@ public final class ServeCommand extends StoreCommand {
             if (receivers != null) {
                 addReceivers(settings, receivers, isReadOnly);
             }
-            if (age != null) {
-                settings.retention(age);
-            }
+            schedule.addTo(settings);
             int colon = address.lastIndexOf(':');
             settings.port(port(address.substring(colon + 1)));
             settings.address(
@@ -225,11 +226,16 @@ public final class ServeCommand extends StoreCommand {
             if (noLogin) {
                 settings.withoutLogin(name);
             }
+            String description = description(shownName, tree.root().head().commit(), schedule);
             RevtreeServer server = start(settings);
             // The output of a service is a log, and whoever reads it must not get all rights.
             out.line((server.isOpenToOthers() ? server.uri() : server.loginUri(name)).toString());
             out.flush();
-            // Scripts read the first line, some with stderr merged into it, so the explanation comes second.
+            // Scripts read the first line, some with stderr merged into it, so all else follows it.
+            terminal().errorLineIfOpen(description);
+            if (!terminal().canAsk()) {
+                askOrWarn(schedule.doubt());
+            }
             terminal()
                     .errorLineIfOpen("revtree: "
                             + (server.isOpenToOthers()
@@ -279,12 +285,17 @@ public final class ServeCommand extends StoreCommand {
                 || (fault != null && isAboutAddress(fault.getCause()));
     }
 
-    private Duration age(String text) {
-        try {
-            return Retention.checkAge(TimeText.duration(text));
-        } catch (IllegalArgumentException e) {
-            throw usage("--retention must be a number followed by d, h, m or s, such as 30d, " + PruneCommand.AGES
-                    + ", not " + text);
+    /** Returns the first line of the log, by which an operator sees that the right tree is served. */
+    private String description(String name, Commit head, CleaningOptions.Schedule schedule) {
+        return Text.plain(
+                spec().root().version()[0] + " serves the tree " + (name.isEmpty() ? "" : name + " ") + "in the store "
+                        + StoreUrl.parse(store().url()) + "; " + branch() + " is at " + CommitLines.shortId(head)
+                        + " of " + head.time().truncatedTo(ChronoUnit.SECONDS) + "; " + schedule.describe());
+    }
+
+    private void askOrWarn(@Nullable String doubt) {
+        if (doubt != null && !terminal().askOrWarn(doubt, "Drop all older commits every hour?")) {
+            throw new CommandFault("the server was not started");
         }
     }
 

@@ -65,6 +65,11 @@ public record Terminal(
         }
     }
 
+    /** Returns whether somebody can answer a question. Some CI systems give their jobs a terminal, at which nobody does. */
+    public boolean canAsk() {
+        return interactive && variable("CI") == null;
+    }
+
     /**
      * Asks before a step that cannot be undone. Without a terminal it only warns, so that scripts go on.
      *
@@ -74,8 +79,7 @@ public record Terminal(
      */
     public boolean askOrWarn(String warning, String question) {
         String line = "revtree: warning: " + warning;
-        // Some CI systems give their jobs a terminal, at which nobody answers.
-        try (Keyboard keyboard = interactive && variable("CI") == null ? Keyboard.of(this, true) : null) {
+        try (Keyboard keyboard = canAsk() ? Keyboard.of(this, true) : null) {
             if (keyboard == null) {
                 errorLineIfOpen(line);
                 return true;

@@ -123,4 +123,9 @@ public final class ObserverList implements ConfigObserver {
     public void collected(Collected result) {
         each(observer -> observer.collected(result));
     }
+
+    @Override
+    public void cleaningFailed(Throwable fault) {
+        each(observer -> observer.cleaningFailed(fault));
+    }
 }
