@@ -121,7 +121,7 @@ part_style() {
     renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
     shellcheck verify .ci/{run,*.sh,build-release,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
-        benchmarks/{run,compare,dogma,build.sh} || status=1
+        benchmarks/{run,compare,dogma,build.sh} dist/deploy/{ready,revtree} || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
         actionlint || status=1

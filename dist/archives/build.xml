@@ -6,6 +6,7 @@
   <property name="checkout" location="../.."/>
   <property name="all.jar" location="${checkout}/config-cli/target/revtree.jar"/>
   <property name="name" value="revtree-${project.version}"/>
+  <property name="image.scripts" value="dist/deploy/revtree dist/deploy/ready"/>
   <property name="stage" location="${project.build.directory}/stage"/>
 
   <!-- All files get the time of the build's jars, so that the same sources give the same archives. -->
@@ -26,6 +27,8 @@
       <fileset dir="${checkout}" includes="LICENSE *.md docs/** examples/** dist/deploy/** integration-tests/releases/README.md"
                excludes="**/target/**"/>
     </copy>
+    <replace file="${stage}/common/dist/deploy/Dockerfile" token="COPY config-cli/target/revtree.jar" value="COPY lib"
+             failOnNoReplacements="true"/>
     <copy todir="${stage}/common/completions">
       <fileset dir="${checkout}/config-cli/src/main/resources/io/revtree/cli/completion"/>
       <firstmatchmapper>
@@ -110,7 +113,8 @@
         <tar destfile="${project.build.directory}/${name}-@{platform}.tar.gz" compression="gzip" longfile="posix">
           <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="bin/revtree lib/protoc" filemode="755"/>
           <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="lib/launch.sh lib/native.jar"/>
-          <tarfileset dir="${stage}/common" prefix="${name}">
+          <tarfileset dir="${stage}/common" prefix="${name}" includes="${image.scripts}" filemode="755"/>
+          <tarfileset dir="${stage}/common" prefix="${name}" excludes="${image.scripts}">
             <type type="file"/>
           </tarfileset>
         </tar>

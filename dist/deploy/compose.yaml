@@ -9,9 +9,10 @@ name: revtree
 services:
   revtree:
     image: ${REVTREE_IMAGE:-revtree}
-    command: [serve, --listen, "0.0.0.0:7380", --behind-proxy, --host, "${REVTREE_HOST:-revtree}", --retention, 30d]
+    command: [serve, --listen, "0.0.0.0:7380", --behind-proxy, --host, "${REVTREE_HOST:-revtree}", --gc]
     environment:
       REVTREE_STORE: redis://redis/revtree
+      REVTREE_RETENTION: ${REVTREE_RETENTION:-} # empty keeps all history; 365d drops older commits for good
       # REVTREE_KEY_FILE: /run/keys/inventory.key # to reveal secrets; a file of the user 10001 with the mode 600
     ports:
       - "127.0.0.1:7380:7380" # for the proxy with TLS

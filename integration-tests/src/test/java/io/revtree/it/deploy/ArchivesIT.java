@@ -79,6 +79,19 @@ class ArchivesIT {
                 .allSatisfy(name -> assertThat(home.resolve(name)).isNotEmptyFile());
     }
 
+    @Test
+    void theArchiveHasAllThatItsDockerfileCopies() throws Exception {
+        Path home = Installation.unpack(folder).home();
+
+        assertThat(Files.readAllLines(home.resolve("dist/deploy/Dockerfile")))
+                .filteredOn(line -> line.startsWith("COPY "))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(home.resolve(line.replaceAll(".* (\\S+) \\S+", "$1")))
+                        .exists());
+        assertThat(home.resolve("dist/deploy/revtree")).isExecutable();
+        assertThat(home.resolve("dist/deploy/ready")).isExecutable();
+    }
+
     private static List<String> nativeCode(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             return zip.stream()

@@ -128,7 +128,9 @@ class DeployedServerIT {
         assertThat(get("/v1/schema", token)).contains("message Network");
         assertThat(get("/metrics", token)).contains("revtree_store_calls_seconds_count");
         assertThat(run("docker exec " + name + " id -u")).isEqualTo("10001");
-        assertThat(run("docker logs " + name)).contains("GET /readyz 200").doesNotContain("code=");
+        assertThat(run("docker logs " + name))
+                .contains("GET /readyz 200", "retention: all history; hourly gc")
+                .doesNotContain("code=");
         run("docker stop -t 60 " + name);
         assertThat(inspect("{{.State.ExitCode}}")).isEqualTo("143");
     }
