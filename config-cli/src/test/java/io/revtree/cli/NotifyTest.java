@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.store.StoreUrl;
 import static io.revtree.cli.WebhookInbox.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -301,4 +302,13 @@ class NotifyTest {
                         "CLASSPATH", System.getProperty("java.class.path"), "XDG_CONFIG_HOME", folder.toString()));
         return java.redirectErrorStream(true).start();
     }
+
+
+@Test
+void eventsNameTheirOrigin() throws IOException {
+try (RevtreeServer server = TestServers.builder(root).notifications(receiver("commit"), StoreUrl.parse("postgres://anna:hunter2@db/copy")).treeName("staging").start()) {
+root.remove("/devices/olt-1");
+
+assertThat(inbox.first("/hunter2").body()).contains("\"tree\":\"staging\"", "\"store\":\"postgres://db/copy\"");
+}}
 }

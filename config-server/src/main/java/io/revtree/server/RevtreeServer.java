@@ -1,5 +1,7 @@
 package io.revtree.server;
 
+import io.revtree.service.notify.EventOrigin;
+import io.revtree.store.StoreUrl;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.ScheduledPruning;
@@ -210,6 +212,7 @@ public final class RevtreeServer implements AutoCloseable {
         private boolean collectsGarbage;
         private String pathPrefix = "";
         private String treeName = "";
+private @Nullable StoreUrl storeUrl;
         private boolean hasLogin = true;
         private boolean keepsDeadlines = true;
         private int port;
@@ -426,7 +429,7 @@ public final class RevtreeServer implements AutoCloseable {
         }
 
         /**
-         * Names the tree in the header and the title of the web interface, which otherwise show the server's host.
+         * Names the tree in notifications, and in the header and the title of the web interface, which otherwise show the server's host.
          *
          * @param name a name such as {@code production}
          * @return this builder
@@ -551,6 +554,19 @@ public final class RevtreeServer implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Sends notifications that name their store and this machine, so that a receiver can tell a copy from its original.
+         *
+         * @param file as for {@link #notifications(Path)}
+         * @param url the URL of the store; its login and its settings are not sent
+         * @return this builder
+         * @throws IOException if the file cannot be read, or has mistakes
+         */
+        public Builder notifications(Path file, StoreUrl url) throws IOException {
+            storeUrl = url;
+            return notifications(file);
+        }
+
         /** Sets how long a stopping server leaves unused connections open, for tests that start many servers. */
         Builder stopIdleMillis(long millis) {
             stopIdleMillis = millis;
@@ -592,7 +608,7 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalArgumentException("without logins everybody is an admin, whom no rule of the access"
                         + " file binds; leave out --no-login, and give each caller a token");
             }
-            Notifier notifier = new Notifier(root, receivers);
+            Notifier notifier = new Notifier(root, receivers, EventOrigin.of(treeName, storeUrl));
             Issuers trusted = new Issuers(issuers == null ? List::of : issuers, issuerTime, issuerPatience);
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
             threads.setName("revtree-server");

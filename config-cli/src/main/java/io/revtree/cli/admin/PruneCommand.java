@@ -143,7 +143,7 @@ public final class PruneCommand extends StoreCommand {
 
     /** Returns the warning for a valid age whose unit can be mistaken; null for any other. */
     static @Nullable String doubtOfAge(String option, String age) {
-        if (!age.endsWith("m")) {
+        if (!age.matches("\\d+m")) {
             return null;
         }
         Duration time = TimeText.duration(age);

@@ -261,7 +261,7 @@ public final class ServeCommand extends StoreCommand {
                     "--notify records its deliveries in the store, which is read-only; give it to a server that can write");
         }
         try {
-            settings.notifications(file);
+            settings.notifications(file, StoreUrl.parse(store().url()));
         } catch (IOException e) {
             String.valueOf(e.getMessage()).lines().forEach(terminal()::errorLine);
             throw new CommandFault("the file of --notify is broken, so the server does not start", e);
