@@ -413,4 +413,19 @@ class ConfirmedCommitsTest extends WaitingCommits {
         assertThat(bob().takenBack()).map(status -> status.commit().toString()).containsExactly(first, second);
         assertThat(later(25 * 60).confirmations().takenBack()).isEmpty();
     }
+
+    @Test
+    void aProcessThatSawAConfirmationRepeatsItAfterTheStoreHasLostIt() {
+        String id = waitingVersion("2");
+        root.close();
+        Map<String, byte[]> snapshot = store.listRefs("");
+        Confirmations witness = later(11).confirmations();
+        witness.confirm(id);
+
+        snapshot.forEach((ref, value) -> assertThat(store.compareAndSetRef(ref, store.readRef(ref), value))
+                .isTrue());
+
+        assertThat(witness.settle()).extracting(DeadlineStatus::state).containsExactly(State.CONFIRMED);
+        assertThat(other.refresh().commit().id()).hasToString(id);
+    }
 }

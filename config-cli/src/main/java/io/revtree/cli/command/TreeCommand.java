@@ -100,11 +100,13 @@ public abstract class TreeCommand extends Subcommand {
                     .filter(DeadlineStatus::isOverdue)
                     .toList();
             if (!overdue.isEmpty()) {
-                note(DeadlineLines.ids(overdue)
-                        + (overdue.size() == 1
-                                ? " was not confirmed in time, and is"
-                                : " were not confirmed in time, and are")
-                        + " overdue; " + nextCommand("unconfirmed") + " takes overdue commits back");
+                note(
+                        DeadlineLines.ids(overdue)
+                                + (overdue.size() == 1
+                                        ? " was not confirmed in time, and is"
+                                        : " were not confirmed in time, and are")
+                                + " overdue; " + nextCommand("unconfirmed")
+                                + " takes overdue commits back. If the store was restored from a snapshot, drop its deadlines with revtree copy instead");
             }
         } catch (RuntimeException e) {
             // The command was asked for something else, which may work without these records.

@@ -4,8 +4,8 @@ import io.revtree.CommitId;
 import io.revtree.ConfigObserver;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.workflow.records.RecordIds;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,8 +18,8 @@ final class Endings {
 
     private final ConfigObserver observer;
 
-    /** The transactions of the ended records, the least recently seen first. */
-    private final Set<String> known = new LinkedHashSet<>();
+    /** The last states of the ended records by their transactions, the least recently seen first. */
+    private final Map<String, Entry.State> known = new LinkedHashMap<>();
 
     Endings(ConfigObserver observer) {
         this.observer = observer;
@@ -36,11 +36,16 @@ final class Endings {
         observer.deadlineEnded(ended.getBranch(), commit, ended.getState() == Entry.State.CONFIRMED);
     }
 
+    /** Returns whether this process has seen a record end as confirmed, whatever the store says by now. */
+    synchronized boolean wasConfirmed(Entry entry) {
+        return known.get(entry.getTransaction()) == Entry.State.CONFIRMED;
+    }
+
     private synchronized boolean note(Entry ended) {
-        boolean isNew = !known.remove(ended.getTransaction());
-        known.add(ended.getTransaction());
+        boolean isNew = known.remove(ended.getTransaction()) == null;
+        known.put(ended.getTransaction(), ended.getState());
         if (known.size() > KNOWN_MAX) {
-            known.remove(known.iterator().next());
+            known.remove(known.keySet().iterator().next());
         }
         return isNew;
     }

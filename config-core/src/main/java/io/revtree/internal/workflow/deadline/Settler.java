@@ -42,6 +42,9 @@ final class Settler {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.deadline.Settler");
     private static final int TEXT_CHARS_MAX = 500;
 
+    /** A delay of a rollback that shows that no keeper was running. */
+    private static final Duration LATE = Duration.ofSeconds(30);
+
     private final Repository repository;
     private final HistoryIndex history;
     private final DeadlineRecords records;
@@ -109,6 +112,9 @@ final class Settler {
         if (!waits(entry)) {
             return entry;
         }
+        if (endings.wasConfirmed(entry)) {
+            return confirm(entry, "confirmed before the store lost its newest writes");
+        }
         Progress progress = progress(entry);
         String failed = progress == null ? null : progress.failedTarget();
         if (progress != null && failed != null) {
@@ -170,6 +176,7 @@ final class Settler {
                 return entry;
             }
             CommitObject target = commit(entry);
+            Duration delay = Duration.of(countdowns.ageMicros(entry) - entry.getWithin(), ChronoUnit.MICROS);
             attempt =
                     new RollbackAttempt(repository, history, records, branches.open(entry.getBranch()), entry, target);
             // A rollback is never refused for the memory of the request that asks for it.
@@ -183,6 +190,9 @@ final class Settler {
                                 .clearResultSequence());
             }
             others.forEach(workflow -> workflow.rolledBack(entry.getBranch(), target, result));
+            if (delay.compareTo(LATE) > 0 && entry.getProblem().isEmpty()) {
+                warnOfLateRollback(entry, result, delay);
+            }
             return end(entry, State.TAKEN_BACK, result);
         } catch (RuntimeException e) {
             if (isPassing(e)) {
@@ -199,6 +209,21 @@ final class Settler {
             }
             return now; // another process was quicker
         }
+    }
+
+    /**
+     * A restored snapshot has the same bytes as a store after an outage, which the commit itself may have caused. So the rollback is not
+     * held, and a person must tell the two apart.
+     */
+    private static void warnOfLateRollback(Entry entry, CommitObject result, Duration delay) {
+        LOG.warn(
+                "Commit {} by {} was rolled back {} after its deadline. If the store was restored from a snapshot, the commit may have"
+                        + " been confirmed since; then run: revtree revert {} --branch {}",
+                RecordIds.id(entry.getCommit()),
+                entry.getAuthor(),
+                Deadline.text(delay.truncatedTo(ChronoUnit.SECONDS)),
+                result.id(),
+                entry.getBranch());
     }
 
     /** Lets this root's reads show the commit that ended a record, which another process may have made. A failure is only logged. */
