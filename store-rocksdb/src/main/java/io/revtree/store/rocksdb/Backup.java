@@ -2,12 +2,16 @@ package io.revtree.store.rocksdb;
 
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreException;
+import io.revtree.store.internal.BackupTagger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.ServiceLoader;
 import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies an open database to a new folder, which can be opened as a store. RocksDB calls such a copy a checkpoint.
@@ -17,6 +21,7 @@ import org.rocksdb.RocksDBException;
  */
 final class Backup {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
     private static final long CACHE_BYTES = 1L << 20;
 
     /**
@@ -57,14 +62,31 @@ final class Backup {
                 Files.move(copy.path(), folder, StandardCopyOption.ATOMIC_MOVE);
             }
             StoreFolder.force(parent);
+            if (sharesFileSystem(folder)) {
+                LOG.warn(
+                        "The backup {} shares the files of {}, and is lost with them; copy it to another disk",
+                        folder,
+                        database.folder());
+            }
         } catch (IOException e) {
             throw new StoreException(
                     "a backup cannot be written to " + folder + ": " + e + "; check the disk and the permissions", e);
         }
     }
 
+    private boolean sharesFileSystem(Path backup) {
+        try {
+            return Files.getFileStore(backup)
+                    .equals(Files.getFileStore(database.folder().path()));
+        } catch (IOException e) {
+            return false; // some containers hide their mounts
+        }
+    }
+
     private static void removeLeftOut(StoreFolder copy) {
         try (KvStore written = RocksDbStore.open(new PrimaryDatabase(copy, CACHE_BYTES), true)) {
+            ServiceLoader.load(BackupTagger.class, Backup.class.getClassLoader())
+                    .forEach(tagger -> tagger.tagUnconfirmed(written));
             for (String prefix : LEFT_OUT) {
                 written.listRefs(prefix).forEach((ref, value) -> {
                     boolean unused = written.compareAndSetRef(ref, value, null);

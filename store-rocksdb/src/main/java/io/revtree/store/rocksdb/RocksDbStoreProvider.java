@@ -64,7 +64,7 @@ public final class RocksDbStoreProvider implements KvStoreProvider {
      * own, with everything that was acknowledged before the call: to restore it, put the folder in the place of the lost
      * one, or open it with {@code rocksdb:FOLDER}. All checksums are compared before this method returns. The
      * refs {@code leases/…} are left out, so that the reconcilers of a restored tree are paused. So are deadlines: a commit that
-     * waits for its confirmation is permanent in the backup. Unlike {@code revtree backup}, this method does not tag such commits.
+     * waits for its confirmation is permanent in the backup, and gets the tag {@code unconfirmed/ID} if {@code config-core} is present.
      *
      * <p>On the file system of the store, the backup shares the store's files, and takes little space at first. Only a
      * folder on another disk survives the loss of the disk.

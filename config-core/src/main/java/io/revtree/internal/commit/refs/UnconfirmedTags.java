@@ -3,6 +3,7 @@ package io.revtree.internal.commit.refs;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.store.BlobId;
+import io.revtree.store.KvStore;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -49,5 +50,12 @@ public final class UnconfirmedTags {
         Map<String, BlobId> tags = new TreeMap<>();
         landed.forEach(id -> tags.put(TagRef.PREFIX + PREFIX + id.toString().substring(0, ID_DIGITS), id));
         return tags;
+    }
+
+    /** Creates these tags in the store that has the deadlines. */
+    public static void create(KvStore store, Commits history) {
+        of(RefSnapshot.read(store), history)
+                .forEach((tag, commit) ->
+                        new RefWriter(store).create(tag, TagRef.valid(commit).value()));
     }
 }

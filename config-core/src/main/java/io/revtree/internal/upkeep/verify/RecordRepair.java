@@ -9,8 +9,6 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.graph.HistoryCutsSource;
 import io.revtree.internal.commit.refs.HeadRef;
-import io.revtree.internal.commit.refs.RefSnapshot;
-import io.revtree.internal.commit.refs.RefWriter;
 import io.revtree.internal.commit.refs.SideHeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.TagRef;
@@ -167,9 +165,7 @@ final class RecordRepair {
         Set<String> tags = store.listRefs(RecordKind.of(ref).tags()).keySet();
         if (SideRefs.isOfDeadlines(ref)) {
             Commits history = new Commits(store, new ObjectReader(store, 0), HistoryCutsSource.fixed(cuts));
-            UnconfirmedTags.of(RefSnapshot.read(store), history)
-                    .forEach((tag, commit) -> new RefWriter(store)
-                            .create(tag, TagRef.valid(commit).value()));
+            UnconfirmedTags.create(store, history);
         }
         if (!new SideHeadRef(store, ref).delete(value)) {
             return false;
