@@ -1048,7 +1048,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
-            settings.checks.add((commit, schema, out) -> check.check(new ProposedCommit(commit, schema), out));
+            CheckPatterns patterns = new CheckPatterns();
+            settings.checks.add(
+                    (commit, schema, out) -> check.check(new ProposedCommit(commit, schema, patterns), out));
             return this;
         }
 

@@ -16,10 +16,12 @@ public final class ProposedCommit {
 
     private final Candidate candidate;
     private final SchemaPair schemas;
+    private final CheckPatterns patterns;
 
-    ProposedCommit(Candidate candidate, SchemaPair schemas) {
+    ProposedCommit(Candidate candidate, SchemaPair schemas, CheckPatterns patterns) {
         this.candidate = candidate;
         this.schemas = schemas;
+        this.patterns = patterns;
     }
 
     /**
@@ -98,6 +100,7 @@ public final class ProposedCommit {
     public List<FoundNode> changed(String pattern) {
         PathPattern wanted = PathPattern.parse(pattern);
         Tree after = candidate.after();
+        patterns.examine(pattern, after);
         if (isFirst()) {
             return after.find(wanted, null).toList();
         }

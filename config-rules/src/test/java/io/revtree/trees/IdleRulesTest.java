@@ -10,6 +10,7 @@ import io.revtree.store.KvStores;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -18,6 +19,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 class IdleRulesTest {
 
     private static String logOfOpening(Schema.Builder stored, Schema.Builder program) {
+        return logOf(stored, program, root -> {});
+    }
+
+    private static String logOf(Schema.Builder stored, Schema.Builder program, Consumer<ConfigRoot> work) {
         PrintStream before = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         try (KvStore store = KvStores.open("memory:")) {
@@ -26,7 +31,9 @@ class IdleRulesTest {
                     .create(DynamicMessage.getDefaultInstance(first.root()))
                     .close();
             System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-            ConfigRoot.builder(store, program.build()).load().close();
+            try (ConfigRoot root = ConfigRoot.builder(store, program.build()).load()) {
+                work.accept(root);
+            }
         } finally {
             System.setErr(before);
         }
@@ -54,5 +61,21 @@ class IdleRulesTest {
     void rulesOfNewFieldsAndRulesThatNobodySwitchesOnAreNot() {
         assertThat(logOfOpening(older().rules(), new EstateVersion().schema())).isEmpty();
         assertThat(logOfOpening(older(), new EstateVersion().schema())).isEmpty();
+    }
+
+    @Test
+    void anUpgradeNamesTheStoredRulesThatItReplaces() {
+        Consumer<ConfigRoot> upgrade = root -> root.upgradeSchema("start");
+
+        assertThat(logOf(
+                        new EstateVersion()
+                                .rule("Room.size", "uint32 {lte: 9}")
+                                .schema()
+                                .rules(),
+                        new EstateVersion().schema().rules(),
+                        upgrade))
+                .containsPattern("replaced stored rules.*Room.size");
+        assertThat(logOf(older().rules(), new EstateVersion().schema().rules(), upgrade))
+                .isEmpty();
     }
 }

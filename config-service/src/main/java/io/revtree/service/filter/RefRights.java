@@ -1,12 +1,16 @@
 package io.revtree.service.filter;
 
+import io.revtree.Commit;
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
 import io.revtree.service.access.Permit;
 import io.revtree.service.request.RequestException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The rights to create and delete tags and branches, for a caller for whom rules decide. Thread-safe. */
 public record RefRights(ConfigRoot root, Permit permit) {
+    private static final Logger LOG = LoggerFactory.getLogger(RefRights.class);
 
     /** Refuses a new tag, unless the caller may write somewhere. A name that a branch has would change what revisions mean. */
     public void checkNewTag(String name) {
@@ -41,6 +45,19 @@ public record RefRights(ConfigRoot root, Permit permit) {
         if (permit.isNamed(name) || permit.isLive(name)) {
             permit.requireAdmin(
                     "create or delete branch '" + name + "', which the server, a rule or a reconciler names");
+        }
+    }
+
+    /** Logs a new branch that only a wildcard protects: its creator has chosen its content, and can do so again after deleting it. */
+    public void noteCreated(String branch, Commit head) {
+        if (!permit.isAdmin()
+                && permit.judgedAs(branch).equals(branch)
+                && !permit.protections(branch).isEmpty()) {
+            LOG.warn(
+                    "{} has created the protected branch {} at commit {} without a review; to leave that to admins, write its full name in a protection",
+                    permit.caller().name(),
+                    branch,
+                    head.id());
         }
     }
 }

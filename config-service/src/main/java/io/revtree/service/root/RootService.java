@@ -265,7 +265,11 @@ public final class RootService implements TreeService {
         }
         // A tag that another caller creates meanwhile must not be moved.
         RefCondition absent = kind == RefKind.TAG ? new RefCondition(true, condition.commits()) : condition;
-        return filter.commit(new RootRefs(root, kind).set(name, orBranch(revision), absent));
+        Commit named = new RootRefs(root, kind).set(name, orBranch(revision), absent);
+        if (kind == RefKind.BRANCH) {
+            rights.noteCreated(name, named);
+        }
+        return filter.commit(named);
     }
 
     @Override

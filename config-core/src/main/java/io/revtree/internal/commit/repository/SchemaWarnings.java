@@ -1,12 +1,17 @@
 package io.revtree.internal.commit.repository;
 
 import com.google.protobuf.Descriptors.GenericDescriptor;
+import io.revtree.CommitOutcome;
+import io.revtree.ConfigException;
+import io.revtree.SchemaChange;
+import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.MovedNames;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -16,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Logs where a program's schema promises something that the stored one does not keep. The program's tests create new trees, and so never
  * meet these differences. Thread-safe.
  */
-final class SchemaWarnings {
+public final class SchemaWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.repository.Schemas");
 
@@ -82,6 +87,31 @@ final class SchemaWarnings {
                     "The program has other numbers for names of the stored schema, and does not read their values: {}."
                             + " Keep the stored numbers, or run a migration",
                     SchemaProblems.firstOf(moved));
+        }
+    }
+
+    /** Warns if an upgrade has removed or changed rules or marks, as that of an older program does. This never fails. */
+    public static void ofWeakening(Repository repository, CommitOutcome upgrade) {
+        try {
+            Commits commits = repository.commits();
+            List<String> weakened = repository
+                    .schemas()
+                    .pair(
+                            commits.read(upgrade.previous().blob()).schema(),
+                            commits.read(upgrade.commit().id().blob()).schema())
+                    .changes()
+                    .stream()
+                    .filter(SchemaChange::weakens)
+                    .map(SchemaChange::text)
+                    .toList();
+            if (!weakened.isEmpty()) {
+                LOG.warn(
+                        "An upgrade of the schema has replaced stored rules or marks in commit {}: {}. If its schema is older than they are, store the newer one again",
+                        upgrade.commit().id(),
+                        SchemaProblems.firstOf(weakened));
+            }
+        } catch (ConfigException | StoreException e) {
+            LOG.debug("The changes of an upgrade cannot be read", e);
         }
     }
 }

@@ -18,6 +18,7 @@ import io.revtree.internal.commit.branch.HookedAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.RestoreEdit;
+import io.revtree.internal.commit.repository.SchemaWarnings;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import java.util.Objects;
@@ -115,6 +116,9 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
                 CommitOutcome outcome =
                         HookedAttempt.commit(branch, info, upgrade, null).outcome();
                 landed.run();
+                if (outcome.kind() != CommitOutcome.Kind.UNCHANGED) {
+                    SchemaWarnings.ofWeakening(repository, outcome);
+                }
                 return outcome;
             }
         };
