@@ -368,4 +368,44 @@ class TablesTest {
 
         assertThat(transcript).hasToString(blocks[3]);
     }
+
+    @Test
+    void noErrorQuotesASecretThatHasSlippedOutOfItsColumn() {
+        for (String table : List.of(
+                "name,password,vlan\na,Sommer,Regen77,5",
+                "name,password,vlan\na,Sommer,Regen77",
+                "name,password,role\na,So\"mmer,Regen77\",",
+                "name,password,vlan\na,Sommer,77.777",
+                "name,password,tags\na,Sommer,Regen77",
+                "name,password,bgp\na,Sommer,{\"Regen77\":1}",
+                "name,vlan,password\na,Regen77",
+                "name,vlan,pasword\na,Regen77",
+                "name,vlan\na,Regen77,5",
+                "name,vlan,password\na,\"5,Regen77\nb,6\",x",
+                "name,vlan,\"password\na,5,Regen77\"\nb,6,x",
+                "name,vlan,passworda,5,Regen77\nb,6,x",
+                "password,name\nSommer,Regen77,a\nSommer,Regen77,b",
+                "password,_path\nSommer,/Regen77,/devs/a",
+                "a,Regen77,up\nb,Regen77,down",
+                "a,ip.Regen77")) {
+            Result result = load(table);
+
+            assertThat(result.code()).as(table).isOne();
+            assertThat(result.out() + result.err()).as(table).contains("stdin:").doesNotContain("mmer", "77");
+        }
+        assertThat(revtree.runWith("name,pw,vlan\na,x,Regen77", "import", "-", "/devs", "--format=csv", "--skip=pw")
+                        .err())
+                .contains("stdin:2:3: vlan", "int32")
+                .doesNotContain("77");
+        assertThat(load("name,vlan\na,many").err()).contains("\"many\"");
+        assertThat(load("name,Notes\na,x").err()).contains("Notes");
+    }
+
+    @Test
+    void aSplitSecretThatFitsTheNextColumnIsReported() {
+        assertThat(load("name,password,serial_no\na,Sommer,Regen77,\nb,x,").err())
+                .contains("row 2 has more cells than the header")
+                .doesNotContain("77");
+        assertThat(load("name,password,serial_no\nc,x,1,\nd,x,2,").err()).doesNotContain("more cells");
+    }
 }

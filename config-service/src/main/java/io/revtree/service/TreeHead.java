@@ -23,6 +23,11 @@ public interface TreeHead extends TreeState {
     /** Returns the name of the branch. */
     String branch();
 
+    /** Returns the number of edits that one write can have. Only a server limits it. */
+    default int editsMax() {
+        return Integer.MAX_VALUE;
+    }
+
     /**
      * Makes one commit on the branch, or previews it. The branch may have moved on since this state.
      *

@@ -40,6 +40,7 @@ class PackageOrderTest {
             "io.revtree.service.text",
             "io.revtree.service.folder",
             "io.revtree.service.table",
+            "io.revtree.service.reversal",
             AGENT,
             NOTIFY,
             FILTER,

@@ -3,6 +3,7 @@ package io.revtree.cli.load;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
@@ -32,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A directory whose YAML and JSON files each replace or add one child of a container. The name of a file is the child's key. */
@@ -56,9 +58,13 @@ final class DirectoryInput implements ImportInput {
         if (!place.isContainer() || declared.keyFields().isEmpty()) {
             throw notKeyed(place, declared);
         }
+        List<Path> files = files();
+        if (files.size() > tree.head().editsMax()) {
+            throw Write.tooManyEdits(files.size());
+        }
         List<Edit> edits = new ArrayList<>();
         DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
-        reader.readChildren(files(), file -> {
+        reader.readChildren(files, file -> {
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
             Message node = tree.service().codec().readWhole(text, place.type());
@@ -138,5 +144,11 @@ final class DirectoryInput implements ImportInput {
             }
         }
         return key;
+    }
+
+    @Override
+    public boolean decides(String path, FieldPath field) {
+        return Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
+                .anyMatch(maps::containsKey);
     }
 }

@@ -7,7 +7,9 @@ import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
+import io.revtree.service.Outcome;
 import io.revtree.service.request.Choices;
+import io.revtree.service.reversal.Reversals;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.text.Format;
@@ -141,5 +143,10 @@ public final class ImportCommand extends CommitCommand {
     @Override
     protected @Nullable SourceLocation locate(Violation violation) {
         return input == null ? null : input.locate(violation);
+    }
+
+    @Override
+    protected List<String> warnings(Outcome outcome, TreeConnection tree) {
+        return input == null ? List.of() : Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides);
     }
 }

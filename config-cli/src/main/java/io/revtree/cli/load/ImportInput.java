@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import io.revtree.FieldPath;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.service.Outcome;
@@ -20,4 +21,7 @@ interface ImportInput {
     /** Returns where the input has the value of a violation of the last {@link #put}; null if it does not have the node. */
     @Nullable
     SourceLocation locate(Violation violation);
+
+    /** Returns whether the last {@link #put} has decided a field of a node, or with {@link FieldPath#NODE} the node's existence. */
+    boolean decides(String path, FieldPath field);
 }

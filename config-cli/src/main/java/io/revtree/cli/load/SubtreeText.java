@@ -3,7 +3,9 @@ package io.revtree.cli.load;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
 import io.revtree.DuplicateKeyException;
+import io.revtree.FieldPath;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
@@ -33,6 +35,7 @@ public final class SubtreeText implements ImportInput {
     private final String name;
     private @Nullable SourceMap map;
     private boolean isMerged;
+    private ConfigPath replaced = ConfigPath.ROOT;
 
     /** Creates a text with the name by which errors and locations call it. */
     public SubtreeText(JsonSource text, String name) {
@@ -48,6 +51,7 @@ public final class SubtreeText implements ImportInput {
     @Override
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
         TypedPath place = tree.head().place(path);
+        replaced = place.path();
         isMerged = !base.equals(tree.head().commit().id().toString());
         SourceMap.Source source = new SourceMap.Source(name, text, tree.head().schema());
         try {
@@ -86,5 +90,10 @@ public final class SubtreeText implements ImportInput {
         return IntStream.range(0, list.size())
                 .mapToObj(i -> json.parseWhole(new ParsedValue(text, list.get(i), "$[" + i + "]"), type, name))
                 .toList();
+    }
+
+    @Override
+    public boolean decides(String path, FieldPath field) {
+        return ConfigPath.parse(path).startsWith(replaced);
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import io.revtree.FieldPath;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.ProgressPrinter;
@@ -52,5 +53,10 @@ final class TableInput implements ImportInput {
     @Override
     public @Nullable SourceLocation locate(Violation violation) {
         return table == null ? null : table.locate(violation.path(), violation.field());
+    }
+
+    @Override
+    public boolean decides(String path, FieldPath field) {
+        return table != null && table.decides(path, field);
     }
 }

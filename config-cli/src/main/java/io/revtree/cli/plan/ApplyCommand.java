@@ -17,12 +17,14 @@ import io.revtree.service.Outcome;
 import io.revtree.service.folder.FolderFiles;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.reversal.Reversals;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.SourceLocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +56,8 @@ public final class ApplyCommand extends CommitCommand {
     /** The files of the folder; null for a saved plan. */
     private @Nullable FolderFiles files;
 
+    private Supplier<List<String>> reversals = List::of;
+
     @Override
     protected void run(Output out) {
         if (Files.isDirectory(source)) {
@@ -69,7 +73,7 @@ public final class ApplyCommand extends CommitCommand {
             FolderFiles read = FolderFiles.read(source, tree.head(), ProgressPrinter.ofFolders(terminal()));
             files = read;
             Application application = new Application(read.folder(), merge.how());
-            commit(tree, out, () -> explained(application.run(tree, options, terminal())));
+            commit(tree, out, () -> explained(apply(application, tree, options)));
         }
     }
 
@@ -79,7 +83,7 @@ public final class ApplyCommand extends CommitCommand {
         try (TreeConnection tree = open()) {
             Application application = new Application(plan.folderFor(tree), plan.how());
             commit(tree, out, () -> {
-                FolderOutcome applied = application.run(tree, options.expecting(plan.change()), terminal());
+                FolderOutcome applied = apply(application, tree, options.expecting(plan.change()));
                 requireHolds(plan.change(), applied);
                 return explained(applied);
             });
@@ -89,6 +93,17 @@ public final class ApplyCommand extends CommitCommand {
                             + " committed. The change as it would be now is printed; plan again",
                     e);
         }
+    }
+
+    private FolderOutcome apply(Application application, TreeConnection tree, WriteOptions options) {
+        FolderOutcome applied = application.run(tree, options, terminal());
+        reversals = () -> Reversals.ofFolder(tree.service(), tree.head(), application.folder(), applied);
+        return applied;
+    }
+
+    @Override
+    protected List<String> warnings(Outcome outcome, TreeConnection tree) {
+        return reversals.get();
     }
 
     /** Refuses options that would make another change than that of the plan. The plan's own may be repeated. */

@@ -15,6 +15,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.folder.FolderFiles;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
+import io.revtree.service.reversal.Reversals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -102,6 +103,7 @@ public final class PlanCommand extends ServiceCommand {
             }
             ExpectOption.tell(id, terminal());
             outcome.reach().forEach(each -> note(SummaryLines.reach(each)));
+            Reversals.ofFolder(tree.service(), tree.head(), folder, planned).forEach(this::note);
             print(findings.report(merge.how().prunes()), outcome.reach(), out);
             if (!obstacles.isEmpty()) {
                 throw new CommandFault("the plan has " + obstacles

@@ -30,6 +30,7 @@ import io.revtree.service.text.Text;
 import io.revtree.service.value.FieldAssignment;
 import io.revtree.service.value.FieldCondition;
 import io.revtree.service.value.SourceLocation;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -160,6 +161,11 @@ public abstract class CommitCommand extends ServiceCommand {
         return option == null ? Stream.empty() : option.originalStringValues().stream();
     }
 
+    /** Returns the effects of a commit or a dry run that its author may not have meant. This must not fail. */
+    protected List<String> warnings(Outcome outcome, TreeConnection tree) {
+        return List.of();
+    }
+
     /** Returns the remedy for conflicts, as a sentence without a full stop. */
     protected String conflictAdvice() {
         return "Give both sides the same values there, and try again";
@@ -213,10 +219,12 @@ public abstract class CommitCommand extends ServiceCommand {
                 note("you have proposed this change already");
             }
             note(ProposalLines.opened(proposal, this::nextCommand));
+            warnings(outcome, tree).forEach(this::note);
         } else if (commit != null) {
             landed("commit " + commit.id() + " was made");
             out.line(commit.id().toString());
             out.flush();
+            warnings(outcome, tree).forEach(this::note);
             DeliveryNotes.of(tree.service(), commit, deadline.deadline(), this::nextCommand)
                     .forEach(this::note);
         } else if (dryRun) {
@@ -231,6 +239,7 @@ public abstract class CommitCommand extends ServiceCommand {
         // The id comes first, since a pager or a closed pipe may end the command before its last change.
         ExpectOption.tell(preview.changeId(), terminal());
         preview.reach().forEach(each -> note(SummaryLines.reach(each)));
+        warnings(preview, tree).forEach(this::note);
         SchemaLines.print(preview.changes().schema(), out);
         preview.changes().shown().forEach(tree.changeLines(out, false)::print);
         if (!preview.conflicts().isEmpty()) {

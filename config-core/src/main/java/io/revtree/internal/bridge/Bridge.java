@@ -15,6 +15,7 @@ import io.revtree.PreparedCommit;
 import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.SchemaChange;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.PatternBinding;
 import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
@@ -208,4 +209,9 @@ public interface Bridge {
      * of the transaction first, and must have no other effect there.
      */
     <T> void editEach(ConfigTransaction transaction, Collection<T> items, BiConsumer<T, ConfigTransaction> edit);
+
+    /** Returns the sequence of the commit that another one has rolled back for want of confirmation; 0 for none. */
+    static long rollsBack(Commit commit) {
+        return CommitObject.rollsBack(commit.transactionId());
+    }
 }

@@ -80,4 +80,9 @@ final class RemoteHead extends RemoteState implements TreeHead {
                         .harmlessBody(plain),
                 answer -> Answers.text(answer, "sealed"));
     }
+
+    @Override
+    public int editsMax() {
+        return Write.EDITS_MAX;
+    }
 }

@@ -114,7 +114,11 @@ public final class ServerClient implements TreeService, AutoCloseable {
 
     @Override
     public Comparison diff(DiffRequest request) {
-        return checked().send(comparing(request), "application/json", response -> {
+        return diff(comparing(request));
+    }
+
+    private Comparison diff(ApiRequest request) {
+        return checked().send(request, "application/json", response -> {
             SpooledAnswer diff = new SpooledAnswer(Connection.body(response));
             closeLater(diff);
             JsonObject members = diff.before("changes");
@@ -157,7 +161,8 @@ public final class ServerClient implements TreeService, AutoCloseable {
         List<ConfigChange> first = new ArrayList<>();
         try {
             for (CommitId parent : commit.parents().stream().limit(1).toList()) {
-                diff(new DiffRequest(parent.toString(), commit.id().toString(), path, false))
+                diff(comparing(new DiffRequest(parent.toString(), commit.id().toString(), path, false))
+                                .with("limit", Math.max(1, max)))
                         .changes()
                         .forEach(change -> {
                             if (first.size() < max) {

@@ -15,7 +15,6 @@ import io.revtree.service.request.Choices;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
-import io.revtree.service.request.RequestException;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
@@ -129,9 +128,7 @@ record WriteRequests(JsonCodec codec) {
 
     private void edits(JsonWriter out, Write.Edits edits) throws IOException {
         if (edits.edits().size() > Write.EDITS_MAX) {
-            throw RequestException.unfit(
-                    "a server takes " + Write.EDITS_MAX + " nodes, rows or files in one commit, not "
-                            + edits.edits().size() + "; give them in parts, or use --store");
+            throw Write.tooManyEdits(edits.edits().size());
         }
         out.name("base").value(edits.base());
         out.name("require").beginArray();

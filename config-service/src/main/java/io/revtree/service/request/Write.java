@@ -12,6 +12,12 @@ public sealed interface Write {
     /** The greatest number of edits that a server takes in one request. */
     int EDITS_MAX = 10_000;
 
+    /** Returns the refusal of more than {@link #EDITS_MAX} edits. */
+    static RequestException tooManyEdits(int count) {
+        return RequestException.unfit("a server takes " + EDITS_MAX + " nodes, rows or files in one commit, not "
+                + count + "; give them in parts, or use --store");
+    }
+
     /**
      * Edits that land together.
      *

@@ -85,9 +85,10 @@ public final class Cells {
      * Returns the value that a cell gives a place: the present one if the cell shows that, and null to clear it.
      *
      * @param cell a cell that is not empty
+     * @param mayQuote whether errors may show the cell
      * @throws RequestException if the value does not fit, or a spreadsheet has mangled it
      */
-    static @Nullable Object read(String cell, TableColumn column, NestedValue place) {
+    static @Nullable Object read(String cell, TableColumn column, NestedValue place, boolean mayQuote) {
         String present = place.value() == null ? "" : FieldAssignment.spelled(place);
         String shown = unguarded(cell);
         if (shown.equals(present) || shown.equals(stripped(present))) {
@@ -114,11 +115,31 @@ public final class Cells {
                     "looks mangled by a spreadsheet; format the column as text and enter the value again, or put ' before it if it is meant";
         }
         if (problem != null) {
-            throw RequestException.unfit(
-                    column.heading() + ": " + (place.isSecret() ? "the value" : text) + " " + problem);
+            // A spreadsheet has dropped most digits of a number with an exponent.
+            boolean isShown = !place.isSecret() && (mayQuote || (isMangled(text) && hasExponent(text)));
+            throw RequestException.unfit(column.heading() + ": " + (isShown ? text : "the value") + " " + problem);
         }
-        return new FieldAssignment(column.heading(), column.field(), scalar == null ? text : canonical(text, scalar))
-                .valueFor(place);
+        try {
+            return new FieldAssignment(
+                            column.heading(), column.field(), scalar == null ? text : canonical(text, scalar))
+                    .valueFor(place);
+        } catch (RequestException e) {
+            throw mayQuote || place.isSecret()
+                    ? e
+                    : RequestException.unfit(column.heading() + ": the value is not " + expected(scalar) + "; "
+                            + TableSecrecy.NOT_SHOWN);
+        }
+    }
+
+    private static String expected(@Nullable FieldDescriptor scalar) {
+        return scalar == null
+                ? "a fitting list or map in JSON"
+                : "a valid "
+                        + switch (scalar.getJavaType()) {
+                            case ENUM -> scalar.getEnumType().getFullName();
+                            case MESSAGE -> scalar.getMessageType().getFullName();
+                            default -> scalar.getType().name().toLowerCase(Locale.ROOT);
+                        };
     }
 
     private static boolean isMangled(String cell) {

@@ -135,7 +135,7 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
                 .collect(Collectors.toSet());
         UnaryOperator<Row> emptied = row -> new Row(
                 row.number,
-                IntStream.range(0, row.width())
+                IntStream.range(0, row.cells.size())
                         .mapToObj(i -> skipped.contains(i) ? "" : row.cell(i))
                         .toList());
         return skipped.isEmpty()

@@ -3,6 +3,8 @@ package io.revtree.service.table;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
@@ -29,6 +31,7 @@ final class RowPaths {
     private final TypedPath place;
     private final PathDeclaration declared;
     private final int pathColumn;
+    private final TableSecrecy secrecy;
     private final List<TableColumn> key;
     private final Map<ConfigPath, Row> rows = new HashMap<>();
     private final Map<String, TypedPath> parents = new HashMap<>();
@@ -41,6 +44,7 @@ final class RowPaths {
         this.state = state;
         this.place = place;
         this.declared = PathDeclaration.of(state.schema(), place.path());
+        this.secrecy = header.secrecy();
         this.pathColumn = header.pathColumn();
         this.key = header.columns(place.type()).stream()
                 .filter(column -> declared.keyFields().contains(column.field().toString()))
@@ -66,11 +70,11 @@ final class RowPaths {
      * @throws ConfigException if the row names none, or that of an earlier row
      */
     TypedPath add(Row row) {
-        TypedPath node = pathColumn < 0 ? byKey(row) : byPath(row.cell(pathColumn));
+        TypedPath node = pathColumn < 0 ? byKey(row) : byPath(row);
         Row earlier = rows.putIfAbsent(node.path(), row);
         if (earlier != null) {
             throw RequestException.unfit(
-                    node.path() + " is in row " + earlier.number() + " too; give each node one row");
+                    shown(node.path(), row) + " is in row " + earlier.number() + " too; give each node one row");
         }
         return node;
     }
@@ -81,8 +85,20 @@ final class RowPaths {
         return rows.get(node);
     }
 
-    private TypedPath byPath(String path) {
-        TypedPath node = path.startsWith("/") ? typed(ConfigPath.parse(path)) : null;
+    private String shown(ConfigPath node, Row row) {
+        return secrecy.mayQuote(row) ? node.toString() : "the row's node";
+    }
+
+    private TypedPath byPath(Row row) {
+        String path = row.cell(pathColumn);
+        TypedPath node = null;
+        try {
+            node = path.startsWith("/") ? typed(ConfigPath.parse(path)) : null;
+        } catch (InvalidPathException | NodeNotFoundException e) {
+            if (secrecy.mayQuote(row)) {
+                throw e;
+            }
+        }
         if (node == null || node.isContainer() || !node.path().startsWith(place.path())) {
             throw RequestException.unfit(TableColumn.PATH + ": give the path of a node in " + place.path());
         }
@@ -106,7 +122,8 @@ final class RowPaths {
     }
 
     private TypedPath byKey(Row row) {
-        RowValues child = new RowValues(state.schema(), DynamicMessage.getDefaultInstance(place.type()));
+        RowValues child =
+                new RowValues(state.schema(), DynamicMessage.getDefaultInstance(place.type()), secrecy.mayQuote(row));
         boolean isEmpty = !key.isEmpty();
         for (TableColumn column : key) {
             child.set(column, row.cell(column.index()));
@@ -125,15 +142,15 @@ final class RowPaths {
      *
      * @throws ConfigException if the key is not that of the path, or if a new one looks like a slip for a key that exists
      */
-    void checkKey(ConfigPath path, Message node, boolean isNew) {
+    void checkKey(Row row, ConfigPath path, Message node, boolean isNew) {
         PathDeclaration container = pathColumn < 0 ? declared : PathDeclaration.of(state.schema(), path);
         if (container.keyFields().isEmpty()) {
             return;
         }
         String given = last(path);
         if (pathColumn >= 0 && !container.keyOf(node, 0, path.toString()).equals(given)) {
-            throw RequestException.unfit(String.join(" and ", container.keyFields()) + " must have the key of " + path
-                    + "; only mv renames a node");
+            throw RequestException.unfit(String.join(" and ", container.keyFields()) + " must have the key of "
+                    + shown(path, row) + "; only mv renames a node");
         }
         if (isNew && pathColumn < 0 && TOTALS.contains(given)) {
             throw RequestException.unfit(
@@ -143,7 +160,7 @@ final class RowPaths {
         String near = unnamed.isEmpty() ? null : unnamed.get(folded(given));
         if (near != null) {
             throw RequestException.unfit(
-                    path + " would be added beside " + near + "; correct the key, or give both a row");
+                    shown(path, row) + " would be added beside " + near + "; correct the key, or give both a row");
         }
     }
 

@@ -21,6 +21,7 @@ final class RowValues {
 
     private final Schema schema;
     private final NestedValue before;
+    private final boolean mayQuote;
     private Message.Builder node;
     private final Set<FieldDescriptor> repeated = new LinkedHashSet<>();
     private final Set<FieldDescriptor> changed = new LinkedHashSet<>();
@@ -28,7 +29,8 @@ final class RowValues {
     private int filled;
     private int overwritten;
 
-    RowValues(Schema schema, Message node) {
+    RowValues(Schema schema, Message node, boolean mayQuote) {
+        this.mayQuote = mayQuote;
         this.schema = schema;
         this.before = NodeValues.of(schema, node);
         this.node = node.toBuilder();
@@ -44,7 +46,7 @@ final class RowValues {
             return;
         }
         NestedValue place = NodeValues.checked(() -> before.toEdit(column.field()));
-        Object value = Cells.read(cell, column, place);
+        Object value = Cells.read(cell, column, place, mayQuote);
         if (value != null) {
             oneofs.add(column.heading(), place);
         }

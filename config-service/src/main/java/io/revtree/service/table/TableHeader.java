@@ -2,6 +2,7 @@ package io.revtree.service.table;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.table.CsvTable.Row;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 
 /** The meaning of a table's columns at the place into which it is imported. */
 final class TableHeader {
@@ -19,6 +21,7 @@ final class TableHeader {
     private final int pathColumn;
     private final Map<String, List<TableColumn>> byType = new HashMap<>();
     private final BitSet refused = new BitSet();
+    private final TableSecrecy secrecy;
 
     /**
      * Reads the headings.
@@ -33,6 +36,7 @@ final class TableHeader {
                 .toList()
                 .indexOf(true);
         List<Descriptor> types = pathColumn < 0 ? List.of(place.type()) : below;
+        Map<Integer, String> problems = new HashMap<>();
         for (int i = 0; i < row.width(); i++) {
             try {
                 if (i != pathColumn && !row.cell(i).isBlank()) {
@@ -44,9 +48,16 @@ final class TableHeader {
                 }
             } catch (RequestException e) {
                 refused.set(i);
-                faults.accept(String.valueOf(e.getMessage()), i);
+                problems.put(i, String.valueOf(e.getMessage()));
             }
         }
+        this.secrecy = new TableSecrecy(
+                table,
+                schema,
+                types.stream().distinct().collect(Collectors.toMap(type -> type, this::columns)),
+                pathColumn,
+                PathDeclaration.of(schema, place.path()).keyFields());
+        problems.forEach((column, problem) -> faults.accept(secrecy.ofHeading(problem), column));
     }
 
     private void add(String type, TableColumn column) {
@@ -58,6 +69,10 @@ final class TableHeader {
             }
         }
         columns.add(column);
+    }
+
+    TableSecrecy secrecy() {
+        return secrecy;
     }
 
     /** Returns whether a heading does not fit. */

@@ -5,11 +5,12 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
 import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.TextPosition;
-import io.revtree.service.TreeState;
+import io.revtree.service.TreeHead;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
@@ -42,7 +43,7 @@ public final class TableImport {
     private static final int NODES_PER_REQUEST = 100;
 
     private final String name;
-    private final TreeState state;
+    private final TreeHead state;
     private final Schema schema;
     private final InputFaults faults = new InputFaults();
     private final Descriptor type;
@@ -60,7 +61,7 @@ public final class TableImport {
      * @param path the container of the rows, or any place above them if they have paths
      * @throws InputException if the file is not a table for that place
      */
-    public TableImport(TableFile file, TreeState state, String path) {
+    public TableImport(TableFile file, TreeHead state, String path) {
         this.name = file.name();
         this.state = state;
         this.schema = state.schema();
@@ -81,11 +82,31 @@ public final class TableImport {
         }
         this.paths = attempt(top, -1, () -> new RowPaths(state, place, header));
         this.type = place.type();
+        if (header.pathColumn() < 0 && table.rows().size() > state.editsMax()) {
+            checkEditCount(table.rows().size() - state.count(path)); // at least these rows add nodes
+        }
+    }
+
+    private void checkEditCount(long count) {
+        if (count > state.editsMax()) {
+            throw Write.tooManyEdits(table.rows().size());
+        }
     }
 
     /** Returns the guesses about the file that the user should hear of. */
     public List<String> notes() {
-        return table.notes();
+        List<String> notes = new ArrayList<>(table.notes());
+        header.secrecy()
+                .splitRow()
+                .ifPresent(
+                        row -> notes.add(
+                                name + ": row " + row.number()
+                                        + " has more cells than the header, so a part of a secret may land in another field; put quotes around a cell that has the separator"));
+        if (table.rows().size() > state.editsMax()) {
+            notes.add(name + " has " + table.rows().size() + " rows, of which a server lets at most " + state.editsMax()
+                    + " change the tree");
+        }
+        return notes;
     }
 
     /**
@@ -112,6 +133,7 @@ public final class TableImport {
             Runnable checked = listener.counter("checked");
             for (TypedPath node : nodes) {
                 edit(node, present.remove(node.path().toString()), named);
+                checkEditCount(edits.size());
                 checked.run();
             }
         }
@@ -142,6 +164,17 @@ public final class TableImport {
                 .findFirst()
                 .orElse(0);
         return new SourceLocation(name, new TextPosition(row.number(), column + 1));
+    }
+
+    /** Returns whether the table has a cell for a field of a node, or with {@link FieldPath#NODE} any cell. */
+    public boolean decides(String path, FieldPath field) {
+        ConfigPath node = ConfigPath.parse(path);
+        Row row = paths == null ? null : paths.rowOf(node);
+        return row != null
+                && header.columns(TypedPath.of(schema.root(), node).type()).stream()
+                        .anyMatch(column -> !row.cell(column.index()).isEmpty()
+                                && (field.startsWith(column.field())
+                                        || column.field().startsWith(field)));
     }
 
     /** Returns those of the nodes that exist, by their paths. */
@@ -176,7 +209,7 @@ public final class TableImport {
         RowValues values = assign(row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present);
         Message whole = values.node();
         try {
-            named.checkKey(path, whole, present == null);
+            named.checkKey(row, path, whole, present == null);
         } catch (ConfigException e) {
             fault(row, named.column(), String.valueOf(e.getMessage()));
         }
@@ -205,7 +238,7 @@ public final class TableImport {
     /** Returns a node with the values of a row. */
     private RowValues assign(Row row, Message node) {
         header.refuseStrays(row, node.getDescriptorForType(), (problem, column) -> fault(row, column, problem));
-        RowValues values = new RowValues(schema, node);
+        RowValues values = new RowValues(schema, node, header.secrecy().mayQuote(row));
         for (TableColumn column : header.columns(node.getDescriptorForType())) {
             try {
                 values.set(column, row.cell(column.index()));

@@ -158,6 +158,11 @@ public record CommitObject(
 
     /** Returns the sequence of the first-parent ancestor that this commit rolls back for want of confirmation; 0 for none. */
     public long rollsBack() {
+        return rollsBack(transaction);
+    }
+
+    /** Returns {@link #rollsBack()} of the commit with a transaction. */
+    public static long rollsBack(TransactionId transaction) {
         return transaction.high() == ROLLBACK_MARK ? transaction.low() >>> ROLLBACK_RANDOM_BITS : 0;
     }
 

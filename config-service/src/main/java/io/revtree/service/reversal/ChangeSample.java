@@ -1,0 +1,92 @@
+package io.revtree.service.reversal;
+
+import io.revtree.ChangeKind;
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import io.revtree.service.TreeService;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The changes of a commit or a dry run: the first ones, and those of a few further nodes on request. Not thread-safe. */
+final class ChangeSample {
+    private static final int FIRST_MAX = 50;
+    private static final int LOOKUPS_MAX = 50;
+    private static final int VALUES_PER_NODE_MAX = 200;
+
+    private final TreeService service;
+    private final List<ConfigChange> first;
+    private final Function<String, List<ConfigChange>> lookup;
+    private final Map<String, Optional<ConfigChange>> byPath = new HashMap<>();
+    private final Map<String, List<ValueChange>> values = new HashMap<>();
+    private int lookups;
+
+    private ChangeSample(TreeService service, List<ConfigChange> first, Function<String, List<ConfigChange>> lookup) {
+        this.service = service;
+        this.first = first;
+        this.lookup = lookup;
+        first.forEach(change -> byPath.put(change.path(), Optional.of(change)));
+    }
+
+    static ChangeSample of(TreeService service, Commit commit) {
+        return new ChangeSample(
+                service, service.summary(commit, null, FIRST_MAX), path -> service.summary(commit, path, 1));
+    }
+
+    /** Returns a sample of a list, which may compute its changes while they are read. */
+    static ChangeSample of(TreeService service, List<ConfigChange> all) {
+        Map<String, Integer> positions = new HashMap<>();
+        return new ChangeSample(service, all.stream().limit(FIRST_MAX).toList(), path -> {
+            if (positions.isEmpty()) {
+                all.forEach(change -> positions.put(change.path(), positions.size()));
+            }
+            return Stream.ofNullable(positions.get(path)).map(all::get).toList();
+        });
+    }
+
+    /** Returns whether the first changes are all. */
+    boolean isComplete() {
+        return first.size() < FIRST_MAX;
+    }
+
+    /** Returns the paths of the first changes. */
+    List<String> paths() {
+        return first.stream().map(ConfigChange::path).toList();
+    }
+
+    /** Returns the change of a node; empty if it has none, or if the lookups are used up. */
+    Optional<ConfigChange> change(String path) {
+        if (!byPath.containsKey(path) && !isComplete() && lookups++ < LOOKUPS_MAX) {
+            byPath.put(
+                    path,
+                    lookup.apply(path).stream()
+                            .filter(change -> change.path().equals(path))
+                            .findFirst());
+        }
+        return byPath.getOrDefault(path, Optional.empty());
+    }
+
+    /** Returns the first changed values of a node. */
+    List<ValueChange> at(String path) {
+        return values.computeIfAbsent(
+                path,
+                absent -> change(path).stream()
+                        .flatMap(change -> ValueChange.of(service, change).stream())
+                        .limit(VALUES_PER_NODE_MAX)
+                        .toList());
+    }
+
+    /** Returns whether a value is known to be unchanged. */
+    boolean keeps(ValueChange value) {
+        List<ValueChange> changed = at(value.path());
+        return changed.size() < VALUES_PER_NODE_MAX
+                && changed.stream().noneMatch(each -> each.touches(value.field()))
+                && (isComplete() || byPath.containsKey(value.path()))
+                && first.stream()
+                        .noneMatch(above -> above.kind() != ChangeKind.UPDATE
+                                && value.path().startsWith(above.path() + "/"));
+    }
+}

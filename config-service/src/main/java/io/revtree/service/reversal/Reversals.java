@@ -1,0 +1,233 @@
+package io.revtree.service.reversal;
+
+import com.google.protobuf.Message;
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
+import io.revtree.FilePatterns;
+import io.revtree.folder.Folder;
+import io.revtree.folder.FolderReport;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.service.FolderOutcome;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.text.Text;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the recent commits that a write from files takes back: edits that are newer than the files, and rollbacks of their values.
+ *
+ * <p>Files do not tell their age, so their values must. They predate a commit if they return a value to its state before that commit, and
+ * have no other value of it. The search examines a fixed number of nodes and commits by ordinary reads of the service, and so has the
+ * caller's rights. For one write.
+ */
+public final class Reversals {
+    private static final Logger LOG = LoggerFactory.getLogger(Reversals.class);
+    private static final int NODES_MAX = 10;
+    private static final int KEPT_VALUES_MAX = 3;
+    private static final int SHOWN_MAX = 5;
+    private static final int ID_DIGITS = 12;
+
+    private final TreeState head;
+    private final RecentHistory history;
+    private final ChangeSample written;
+    private final BiPredicate<String, FieldPath> isInFiles;
+
+    private Reversals(TreeService service, TreeState head, Outcome outcome, BiPredicate<String, FieldPath> isInFiles) {
+        Commit made = outcome.commit();
+        // Another run may have committed since this one read the head.
+        this.head = made == null ? head : service.at(made.id() + "~1");
+        this.history = new RecentHistory(service, this.head);
+        this.written = made == null ? ChangeSample.of(service, outcome.changes().shown()) : history.changes(made);
+        this.isInFiles = isInFiles;
+    }
+
+    /**
+     * Returns the warnings for an import or its dry run. This never fails.
+     *
+     * @param head the state on which the write began
+     * @param isInFiles tells whether the files decide a field of a node, or with {@link FieldPath#NODE} its existence
+     */
+    public static List<String> ofImport(
+            TreeService service, TreeState head, Outcome outcome, BiPredicate<String, FieldPath> isInFiles) {
+        return search(
+                outcome,
+                () -> new Reversals(service, head, outcome, isInFiles)
+                        .warnings(commit -> true, "if the input is outdated, give it the values of that commit"));
+    }
+
+    /**
+     * Returns the warnings for the application of a folder, or for its plan. This never fails.
+     *
+     * @param head the state on which the write began
+     */
+    public static List<String> ofFolder(TreeService service, TreeState head, Folder folder, FolderOutcome applied) {
+        return search(applied.outcome(), () -> {
+            FolderReport report = applied.report();
+            Reversals reversals = new Reversals(
+                    service,
+                    head,
+                    applied.outcome(),
+                    coverage(service, FilePatterns.of(head.schema(), folder.patterns()), report));
+            Commit base = report.base() == FolderReport.Base.APPLIED
+                    ? service.at(String.valueOf(report.baseCommit())).commit()
+                    : null;
+            // Commits after the base are hotfixes, which only an option undoes. A merge may have brought the base
+            // itself.
+            return reversals.warnings(
+                    commit -> base != null
+                            && (commit.sequence() <= base.sequence()
+                                    || commit.parents().size() > 1)
+                            && !reversals.filesStemFrom(base),
+                    "if this checkout is outdated, update it and apply it");
+        });
+    }
+
+    private static List<String> search(Outcome outcome, Supplier<List<String>> warnings) {
+        try {
+            return outcome.isCommitted() || !outcome.changes().isEmpty() ? warnings.get() : List.of();
+        } catch (RuntimeException e) { // a commit that has landed must not appear to fail
+            LOG.debug("The history cannot be compared with a write", e);
+            return List.of();
+        }
+    }
+
+    /** Returns the test for the values on which the files of a folder and the resulting tree agree. */
+    private static BiPredicate<String, FieldPath> coverage(
+            TreeService service, FilePatterns patterns, FolderReport report) {
+        ChangeSample drift = ChangeSample.of(service, report.drift());
+        Set<String> withoutFile = Set.copyOf(report.removals());
+        return (path, field) -> {
+            List<String> upwards = Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
+                    .map(ConfigPath::toString)
+                    .toList();
+            return (patterns.isFile("/") || upwards.stream().anyMatch(patterns::isFile))
+                    && upwards.stream().noneMatch(withoutFile::contains)
+                    && drift.keeps(new ValueChange(path, field, null, null));
+        };
+    }
+
+    private List<String> warnings(Predicate<Commit> canBeNewer, String remedy) {
+        Map<Commit, ValueChange> reversed =
+                new TreeMap<>(Comparator.comparingLong(Commit::sequence).reversed());
+        nodes().flatMap(path -> written.at(path).stream())
+                .forEach(value -> reversedBy(value).forEach(commit -> reversed.putIfAbsent(commit, value)));
+        List<String> warnings = new ArrayList<>();
+        reversed.forEach((commit, value) -> {
+            Commit faulty = history.rolledBackBy(commit);
+            if (faulty != null) {
+                warnings.add(
+                        "this change repeats " + named(faulty) + " at " + value + ", which was rolled back by commit "
+                                + shortId(commit) + "; unless the cause is mended, correct the files");
+            } else if (canBeNewer.test(commit) && keptValues(commit).isEmpty() && !refillsContainer(value)) {
+                warnings.add("this change undoes " + named(commit) + " at " + value + "; " + remedy);
+            }
+        });
+        Stream<String> rest =
+                warnings.size() > SHOWN_MAX ? Stream.of("this change undoes older commits too") : Stream.empty();
+        return Stream.concat(warnings.stream().limit(SHOWN_MAX), rest)
+                .map(Text::plain)
+                .toList();
+    }
+
+    /** Returns the nodes to examine. In a large write, those whose last small edits are overwritten come first. */
+    private Stream<String> nodes() {
+        Stream<Commit> last = written.paths().size() <= NODES_MAX ? Stream.empty() : history.commits().stream();
+        Stream<String> overwritten = last.map(history::changes)
+                .filter(ChangeSample::isComplete)
+                .sorted(Comparator.comparingInt(edit -> edit.paths().size()))
+                .flatMap(edit -> edit.paths().stream()
+                        .filter(path -> edit.at(path).stream().anyMatch(this::isReversed))
+                        .limit(1));
+        return Stream.concat(overwritten, written.paths().stream()).distinct().limit(NODES_MAX);
+    }
+
+    private boolean isReversed(ValueChange earlier) {
+        return written.at(earlier.path()).stream().anyMatch(value -> value.reverses(earlier));
+    }
+
+    /** Returns the commits since a place last had a written value, or the rollback that took it away; none for a new value. */
+    private List<Commit> reversedBy(ValueChange value) {
+        List<Commit> since = new ArrayList<>();
+        Set<Long> rolledBack = new HashSet<>();
+        for (Commit commit : history.commits(value.path())) {
+            List<ValueChange> earlier = history.changes(commit).at(value.path());
+            boolean isReversed = earlier.stream().anyMatch(value::reverses);
+            if (Bridge.rollsBack(commit) > 0) {
+                if (isReversed) {
+                    return value.addsNode() && !addsSameNode(commit, value.path()) ? List.of() : List.of(commit);
+                }
+                rolledBack.add(Bridge.rollsBack(commit));
+            } else if (!rolledBack.contains(commit.sequence())
+                    && earlier.stream().anyMatch(each -> each.field().equals(value.field()))) {
+                since.add(commit);
+                if (isReversed) {
+                    return since;
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private boolean addsSameNode(Commit removal, String path) {
+        return history.changes(removal)
+                .change(path)
+                .map(ConfigChange::before)
+                .map(Message::toString)
+                .equals(written.change(path).map(ConfigChange::after).map(Message::toString));
+    }
+
+    /** Returns the first values of a commit that the files have too. */
+    private List<ValueChange> keptValues(Commit commit) {
+        ChangeSample changes = history.changes(commit);
+        return changes.paths().stream()
+                .flatMap(path -> changes.at(path).stream())
+                .filter(value -> isInFiles.test(value.path(), value.field()) && written.keeps(value))
+                .limit(KEPT_VALUES_MAX)
+                .filter(value -> history.commits(value.path()).stream()
+                        .takeWhile(later -> later.sequence() > commit.sequence())
+                        .flatMap(later -> history.changes(later).at(value.path()).stream())
+                        .noneMatch(later -> later.reverses(value)))
+                .toList();
+    }
+
+    /** Returns whether the files have a value that a commit was the first to set, and so are at least as new. */
+    private boolean filesStemFrom(Commit commit) {
+        return keptValues(commit).stream()
+                .anyMatch(value -> history.commits(value.path()).stream()
+                        .filter(older -> older.sequence() < commit.sequence())
+                        .flatMap(older -> history.changes(older).at(value.path()).stream())
+                        .noneMatch(value::reverses));
+    }
+
+    /** Returns whether a node goes into an empty container. Emptying one is the way to replace its children by a table. */
+    private boolean refillsContainer(ValueChange value) {
+        if (!value.addsNode()) {
+            return false;
+        }
+        String above = ConfigPath.parse(value.path()).above().toString();
+        return head.place(above).isContainer() && (!head.exists(above) || head.count(above) == 0);
+    }
+
+    private static String named(Commit commit) {
+        return "commit " + shortId(commit) + (commit.author().isEmpty() ? "" : " by " + commit.author());
+    }
+
+    private static String shortId(Commit commit) {
+        return commit.id().toString().substring(0, ID_DIGITS);
+    }
+}
