@@ -32,7 +32,7 @@ class SecretsManualTest {
             """;
 
     private static final String STDIN = "typed-on-stdin";
-    private static final Pattern SUBSTITUTION = Pattern.compile("\"\\$\\((.*)\\)\"");
+    private static final Pattern SUBSTITUTION = Pattern.compile("text=\\$\\((.*)\\) && (.*)\"\\$text\"");
 
     @TempDir
     private Path folder;
@@ -77,7 +77,7 @@ class SecretsManualTest {
                 .dropWhile(line -> !line.equals(heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
-                .filter(line -> line.startsWith("revtree "))
+                .filter(line -> line.startsWith("revtree ") || line.startsWith("text="))
                 .map(this::run)
                 .toList();
     }
@@ -86,8 +86,8 @@ class SecretsManualTest {
     private String run(String line) {
         String command = SUBSTITUTION
                 .matcher(line)
-                .replaceAll(
-                        inner -> Matcher.quoteReplacement(run(inner.group(1)).strip()))
+                .replaceAll(inner -> Matcher.quoteReplacement(
+                        inner.group(2) + run(inner.group(1)).strip()))
                 .replaceFirst(" [<>] \\S+", "");
         CommandLineRun.Result result = revtree.runWith(
                 STDIN,

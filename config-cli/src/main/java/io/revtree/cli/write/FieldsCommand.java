@@ -4,6 +4,7 @@ import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.Outcome;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.text.Format;
@@ -49,6 +50,7 @@ abstract class FieldsCommand extends WriteCommand {
     private Format format = Format.JSON;
 
     private @Nullable SourceMap map;
+    private boolean hasEmptyValue;
 
     @Override
     final Request prepare() {
@@ -57,6 +59,7 @@ abstract class FieldsCommand extends WriteCommand {
             throw usage("give either FIELD=VALUE, --json or --yaml");
         }
         if (!arguments.isEmpty()) {
+            hasEmptyValue = arguments.stream().anyMatch(each -> each.endsWith("=") || each.contains("\"\""));
             return tree -> write(edit(arguments, tree), tree);
         }
         if (json != null) {
@@ -71,6 +74,10 @@ abstract class FieldsCommand extends WriteCommand {
         return tree -> {
             Parsed parsed = edit(new SourceMap.Source(name, object, tree.head().schema()), tree);
             map = parsed.map();
+            String values = object.parse().toString();
+            // YAML reads a missing value as null.
+            hasEmptyValue =
+                    values.contains("\"\"") || ((yaml != null || format == Format.YAML) && values.contains("null"));
             return write(parsed.edit(), tree);
         };
     }
@@ -78,6 +85,13 @@ abstract class FieldsCommand extends WriteCommand {
     @Override
     protected final @Nullable SourceLocation locate(Violation violation) {
         return map == null || json != null || yaml != null ? null : map.locate(violation);
+    }
+
+    @Override
+    protected final List<String> warnings(Outcome outcome, TreeConnection tree) {
+        return hasEmptyValue && !tree.head().schema().secretFields().isEmpty()
+                ? EmptiedSecrets.of(tree.service(), outcome, this::nextCommand)
+                : List.of();
     }
 
     /** Returns the write of the edit. */
