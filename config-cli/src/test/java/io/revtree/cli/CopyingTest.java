@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.cli.command.StoreUrls;
+import io.revtree.internal.bridge.StoredRefs;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.nio.file.Path;
@@ -130,5 +131,18 @@ class CopyingTest {
         cli.run("copy", "--from", "memory:", "--to", target()).fails(1, "no tree");
         cli.run("copy", "--from", "nonsense:x", "--to", target()).fails(2, "nonsense", "rocksdb");
         cli.run("copy", "--to", target()).fails(2, "--from");
+    }
+
+    @Test
+    void commitsDuringACopyAreNoticed() {
+        CommandLineRun cli = new CommandLineRun(folder).initSmall();
+        cli.run("branch", "quiet").succeeds();
+        try (KvStore store = KvStores.open("rocksdb:" + cli.store());
+                KvStore copy = KvStores.open("memory:");
+                ConfigRoot root = ConfigRoot.load(store)) {
+            ConfigRoot.copy(store, copy, progress -> root.setField("/devices/olt-1", "vlan", 77));
+
+            assertThat(StoredRefs.branchesAhead(store, copy)).containsExactly("main");
+        }
     }
 }

@@ -35,6 +35,6 @@ public final class BackupCommand extends StoreCommand {
             throw usage(folder + " is the URL of a store, not a folder; use copy --to " + folder
                     + ", or write ./ before a folder of this name");
         }
-        CopyCommand.copy(store().urlToRead(), StoreUrls.ofFolder(folder), terminal(), out);
+        CopyCommand.copy(store().urlToRead(), StoreUrls.ofFolder(folder), true, terminal(), out);
     }
 }

@@ -49,11 +49,11 @@ public final class CopyCommand extends Subcommand {
                     "copy needs the stores themselves, and does not work with --server; --from and --to take the store of a"
                             + " server as --store https://HOST does");
         }
-        copy(StoreUrls.withOption(from, "readonly", "true"), StoreUrls.notFolder(to), terminal(), out);
+        copy(StoreUrls.withOption(from, "readonly", "true"), StoreUrls.notFolder(to), false, terminal(), out);
     }
 
     /** Copies a tree and prints what was copied. */
-    static void copy(String from, String to, Terminal terminal, Output out) {
+    static void copy(String from, String to, boolean isBackup, Terminal terminal, Output out) {
         try (KvStore source = KvStores.open(from);
                 KvStore target = openTarget(to, source)) {
             CopyProgress copied = ConfigRoot.copy(
@@ -69,6 +69,9 @@ public final class CopyCommand extends Subcommand {
                     + Text.count(copied.bytes(), "byte", "bytes")
                     + (copied.found() == 0 ? "" : ", in addition to those of an interrupted copy"));
             out.flush();
+            if (!isBackup) {
+                noteWriters(source, target, terminal);
+            }
             noteReconcilers(target, terminal);
             noteUnconfirmed(target, terminal);
         }
@@ -78,6 +81,15 @@ public final class CopyCommand extends Subcommand {
     private static KvStore openTarget(String url, KvStore source) {
         int unused = ConfigRoot.formatVersion(source);
         return KvStores.open(url);
+    }
+
+    private static void noteWriters(KvStore source, KvStore copy, Terminal terminal) {
+        StoredRefs.branchesAhead(source, copy).stream()
+                .findFirst()
+                .ifPresent(
+                        branch -> terminal.errorLine(
+                                "revtree: the copy lacks commits that branch " + Text.plain(branch)
+                                        + " got meanwhile; to move the tree, stop its writers, and copy it again to an empty store"));
     }
 
     private static void noteUnconfirmed(KvStore copy, Terminal terminal) {

@@ -1,11 +1,13 @@
 package io.revtree.internal.bridge;
 
 import io.revtree.internal.commit.refs.HeadRef;
+import io.revtree.internal.commit.refs.RefSnapshot;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.commit.refs.UnconfirmedTags;
 import io.revtree.store.KvStore;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The meaning of the refs in a store, for commands that work on one without opening its tree. */
@@ -41,5 +43,18 @@ public final class StoredRefs {
     /** Returns whether a ref belongs to the records of deadlines. */
     public static boolean isOfDeadlines(String ref) {
         return SideRefs.isOfDeadlines(ref);
+    }
+
+    /** Returns the users' branches whose heads a copy of their store lacks. */
+    public static List<String> branchesAhead(KvStore source, KvStore copy) {
+        Map<String, HeadRef> copied = RefSnapshot.read(copy).heads();
+        return RefSnapshot.read(source).heads().entrySet().stream()
+                .filter(head -> {
+                    HeadRef there = copied.get(head.getKey());
+                    return there == null
+                            || !there.commit().equals(head.getValue().commit());
+                })
+                .map(head -> head.getKey().substring(HeadRef.PREFIX.length()))
+                .toList();
     }
 }

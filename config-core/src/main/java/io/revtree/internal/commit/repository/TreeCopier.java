@@ -147,7 +147,7 @@ public final class TreeCopier {
         names.delete(REF);
         if (!leftOut.isEmpty()) {
             throw new CorruptObjectException(
-                    "the copy has all commits, branches and tags, and can be used, but lacks records. "
+                    "the copy has all commits, branches and tags, and can be used, but lacks records. A reconciler without records is not paused there. "
                             + leftOut.stream().map(Throwable::getMessage).collect(Collectors.joining(". ")));
         }
         return new CopyProgress(written, found, bytes);
