@@ -172,7 +172,10 @@ class PlanScenarioTest {
         assertThat(run("rollback").code()).isZero();
         assertThat(vlan("a")).isEqualTo("1");
 
-        run("apply change.plan").commit();
+        CommandLineRun.Result again = run("apply change.plan");
+        assertThat(again.code()).isZero();
+        assertThat(again.out()).matches("[0-9a-f]{64}\n");
+        assertThat(again.err()).hasLineCount(1).contains("repeats commit", "by anna", "rolled back");
 
         assertThat(vlan("a")).isEqualTo("2");
     }

@@ -174,4 +174,13 @@ class ReversalsTest {
                 .contains("repeats commit " + faulty)
                 .doesNotContain("/d2");
     }
+
+    @Test
+    void aWriterOfAPartHearsOfAValueThatIsUnsetAgain() {
+        network.grants.put("team", List.of(Grant.writing("/devices/d2/**")));
+        assertThat(apply(1, 1, 0)).isEmpty();
+        network.commit("main", "bob", 9, "/devices/d2");
+
+        assertThat(load("team", COMMIT, "d2,0")).singleElement().asString().contains("by bob");
+    }
 }

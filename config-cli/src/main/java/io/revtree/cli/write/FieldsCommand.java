@@ -1,5 +1,8 @@
 package io.revtree.cli.write;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
@@ -74,10 +77,7 @@ abstract class FieldsCommand extends WriteCommand {
         return tree -> {
             Parsed parsed = edit(new SourceMap.Source(name, object, tree.head().schema()), tree);
             map = parsed.map();
-            String values = object.parse().toString();
-            // YAML reads a missing value as null.
-            hasEmptyValue =
-                    values.contains("\"\"") || ((yaml != null || format == Format.YAML) && values.contains("null"));
+            hasEmptyValue = hasEmpty(object.parse());
             return write(parsed.edit(), tree);
         };
     }
@@ -107,4 +107,17 @@ abstract class FieldsCommand extends WriteCommand {
 
     /** Returns the edit for an object with the fields. */
     abstract Parsed edit(SourceMap.Source object, TreeConnection tree);
+
+    private boolean hasEmpty(JsonElement value) {
+        if (value instanceof JsonObject object) {
+            return object.asMap().values().stream().anyMatch(this::hasEmpty);
+        }
+        if (value instanceof JsonArray list) {
+            return list.asList().stream().anyMatch(this::hasEmpty);
+        }
+        // YAML reads a missing value as null.
+        return value.isJsonNull()
+                ? yaml != null || format == Format.YAML
+                : value.getAsString().isEmpty();
+    }
 }

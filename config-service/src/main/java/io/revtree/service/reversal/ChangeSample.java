@@ -85,8 +85,12 @@ final class ChangeSample {
         return changed.size() < VALUES_PER_NODE_MAX
                 && changed.stream().noneMatch(each -> each.touches(value.field()))
                 && (isComplete() || byPath.containsKey(value.path()))
-                && first.stream()
-                        .noneMatch(above -> above.kind() != ChangeKind.UPDATE
-                                && value.path().startsWith(above.path() + "/"));
+                && !followsAncestor(value.path());
+    }
+
+    /** Returns whether a node comes or goes with an ancestor. */
+    boolean followsAncestor(String path) {
+        return first.stream()
+                .anyMatch(above -> above.kind() != ChangeKind.UPDATE && path.startsWith(above.path() + "/"));
     }
 }

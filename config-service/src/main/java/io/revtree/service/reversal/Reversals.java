@@ -6,6 +6,7 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.FilePatterns;
+import io.revtree.NodeNotFoundException;
 import io.revtree.folder.Folder;
 import io.revtree.folder.FolderReport;
 import io.revtree.internal.bridge.Bridge;
@@ -42,6 +43,7 @@ public final class Reversals {
     private static final int SHOWN_MAX = 5;
     private static final int ID_DIGITS = 12;
 
+    private final TreeService service;
     private final TreeState head;
     private final RecentHistory history;
     private final ChangeSample written;
@@ -49,6 +51,7 @@ public final class Reversals {
 
     private Reversals(TreeService service, TreeState head, Outcome outcome, BiPredicate<String, FieldPath> isInFiles) {
         Commit made = outcome.commit();
+        this.service = service;
         // Another run may have committed since this one read the head.
         this.head = made == null ? head : service.at(made.id() + "~1");
         this.history = new RecentHistory(service, this.head);
@@ -133,7 +136,10 @@ public final class Reversals {
                 warnings.add(
                         "this change repeats " + named(faulty) + " at " + value + ", which was rolled back by commit "
                                 + shortId(commit) + "; unless the cause is mended, correct the files");
-            } else if (canBeNewer.test(commit) && keptValues(commit).isEmpty() && !refillsContainer(value)) {
+            } else if (canBeNewer.test(commit)
+                    && keptValues(commit).isEmpty()
+                    && !isFirstLoad(commit, value)
+                    && !refillsContainer(value)) {
                 warnings.add("this change undoes " + named(commit) + " at " + value + "; " + remedy);
             }
         });
@@ -153,7 +159,10 @@ public final class Reversals {
                 .flatMap(edit -> edit.paths().stream()
                         .filter(path -> edit.at(path).stream().anyMatch(this::isReversed))
                         .limit(1));
-        return Stream.concat(overwritten, written.paths().stream()).distinct().limit(NODES_MAX);
+        return Stream.concat(overwritten, written.paths().stream())
+                .filter(path -> !written.followsAncestor(path))
+                .distinct()
+                .limit(NODES_MAX);
     }
 
     private boolean isReversed(ValueChange earlier) {
@@ -212,6 +221,23 @@ public final class Reversals {
                         .filter(older -> older.sequence() < commit.sequence())
                         .flatMap(older -> history.changes(older).at(value.path()).stream())
                         .noneMatch(value::reverses));
+    }
+
+    /** Returns whether a commit has filled an empty part of the tree, of which no older files exist. */
+    private boolean isFirstLoad(Commit commit, ValueChange value) {
+        ConfigPath top = ConfigPath.parse(value.path());
+        while (top.segments().size() > 1) {
+            top = top.above();
+        }
+        try {
+            TreeState before = service.at(commit.id() + "~1");
+            return value.after() == null
+                    && (before.place(top.toString()).isContainer()
+                            ? before.count(top.toString()) == 0
+                            : !before.exists(top.toString()));
+        } catch (NodeNotFoundException e) {
+            return true; // the commit has added the part to the schema
+        }
     }
 
     /** Returns whether a node goes into an empty container. Emptying one is the way to replace its children by a table. */

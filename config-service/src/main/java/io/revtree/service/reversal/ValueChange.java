@@ -41,9 +41,9 @@ record ValueChange(
         return field.equals(earlier.field) && Objects.equals(after, earlier.before);
     }
 
-    /** Returns whether this change touches a field of its node. */
+    /** Returns whether this change touches a field of its node, or with {@link FieldPath#NODE} its existence. */
     boolean touches(FieldPath other) {
-        return field.startsWith(other) || other.startsWith(field);
+        return other.startsWith(field) || (!other.equals(FieldPath.NODE) && field.startsWith(other));
     }
 
     boolean addsNode() {
