@@ -3,6 +3,7 @@ package io.revtree;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.folder.Folders;
+import io.revtree.internal.check.gate.CheckPatterns;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;

@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.check.gate.Candidate;
+import io.revtree.internal.check.gate.CheckPatterns;
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;

@@ -187,6 +187,7 @@ class PackageOrderTest {
                         .filter(PackageOrderTest::ofCore)
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                         .map(dependency -> dependency.getTargetClass().getPackageName())
+                        .filter(name -> !name.equals("io.revtree.store.internal")) // a part of the persistence API
                         .filter(name -> name.startsWith("io.revtree.store.") || name.startsWith("org.rocksdb")))
                 .isEmpty();
     }
