@@ -3,6 +3,7 @@ package io.revtree;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.folder.Folders;
+import io.revtree.internal.check.gate.CheckPatterns;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;
@@ -1048,7 +1049,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
-            settings.checks.add((commit, schema, out) -> check.check(new ProposedCommit(commit, schema), out));
+            CheckPatterns patterns = new CheckPatterns();
+            settings.checks.add(
+                    (commit, schema, out) -> check.check(new ProposedCommit(commit, schema, patterns), out));
             return this;
         }
 

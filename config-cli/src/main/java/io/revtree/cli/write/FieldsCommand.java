@@ -1,9 +1,13 @@
 package io.revtree.cli.write;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.Outcome;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
 import io.revtree.service.text.Format;
@@ -49,6 +53,7 @@ abstract class FieldsCommand extends WriteCommand {
     private Format format = Format.JSON;
 
     private @Nullable SourceMap map;
+    private boolean hasEmptyValue;
 
     @Override
     final Request prepare() {
@@ -57,6 +62,7 @@ abstract class FieldsCommand extends WriteCommand {
             throw usage("give either FIELD=VALUE, --json or --yaml");
         }
         if (!arguments.isEmpty()) {
+            hasEmptyValue = arguments.stream().anyMatch(each -> each.endsWith("=") || each.contains("\"\""));
             return tree -> write(edit(arguments, tree), tree);
         }
         if (json != null) {
@@ -71,6 +77,7 @@ abstract class FieldsCommand extends WriteCommand {
         return tree -> {
             Parsed parsed = edit(new SourceMap.Source(name, object, tree.head().schema()), tree);
             map = parsed.map();
+            hasEmptyValue = hasEmpty(object.parse());
             return write(parsed.edit(), tree);
         };
     }
@@ -78,6 +85,13 @@ abstract class FieldsCommand extends WriteCommand {
     @Override
     protected final @Nullable SourceLocation locate(Violation violation) {
         return map == null || json != null || yaml != null ? null : map.locate(violation);
+    }
+
+    @Override
+    protected final List<String> warnings(Outcome outcome, TreeConnection tree) {
+        return hasEmptyValue && !tree.head().schema().secretFields().isEmpty()
+                ? EmptiedSecrets.of(tree.service(), outcome, this::nextCommand)
+                : List.of();
     }
 
     /** Returns the write of the edit. */
@@ -93,4 +107,17 @@ abstract class FieldsCommand extends WriteCommand {
 
     /** Returns the edit for an object with the fields. */
     abstract Parsed edit(SourceMap.Source object, TreeConnection tree);
+
+    private boolean hasEmpty(JsonElement value) {
+        if (value instanceof JsonObject object) {
+            return object.asMap().values().stream().anyMatch(this::hasEmpty);
+        }
+        if (value instanceof JsonArray list) {
+            return list.asList().stream().anyMatch(this::hasEmpty);
+        }
+        // YAML reads a missing value as null.
+        return value.isJsonNull()
+                ? yaml != null || format == Format.YAML
+                : value.getAsString().isEmpty();
+    }
 }
