@@ -68,4 +68,7 @@ module io.revtree {
 
     uses io.revtree.spi.RuleCompiler;
     uses io.revtree.spi.SecretCipher;
+
+    provides io.revtree.store.internal.BackupTagger with
+            io.revtree.internal.commit.repository.UnconfirmedTagger;
 }
