@@ -300,6 +300,10 @@ class SchemaGrowthTest {
 
         try (ConfigRoot root = ConfigRoot.builder(store, newer).load()) {
             assertThat(root.exists("/ports/b")).isFalse();
+            try (CapturedLog log = new CapturedLog()) {
+                root.branch("lab", "main").update("/", message(newer, "name: 'o'"));
+                assertThat(log.text()).contains("this update drops the children in field");
+            }
             root.put("/", root.getDeep("/"));
             assertThat(root.exists("/ports/b")).isTrue();
             root.update("/", message(newer, "name: 'o'"));

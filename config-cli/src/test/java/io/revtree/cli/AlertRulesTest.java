@@ -165,6 +165,13 @@ class AlertRulesTest {
             worker.reconcilers().resume("push");
         }
         expect("reconciler_running{reconciler=\"push\"} 0.0", "RevtreeReconcilerNotRunning");
+        Bridge.CORE
+                .register(worker, "push", "/adapters/*", "lab", Adapter.class, RolloutPolicy.STORED, null)
+                .edit(
+                        true,
+                        edit -> edit.observations("", 1, path -> false)
+                                .forEach(look -> edit.observed(look, "edited by hand", false)));
+        expect("reconciler_drifted{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning", "RevtreeTargetDrifted");
         change(lab);
         clock.add(Duration.ofHours(1));
         expect("reconciler_due{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning", "RevtreeTargetOverdue");
@@ -178,6 +185,7 @@ class AlertRulesTest {
                 "RevtreeReconcilerProblem");
         worker.reconcilers().forget("push");
         RunningCommand.await(() -> !scrape().contains("\"push\""), this::scrape);
+        expect("reconcilers 0.0", "RevtreeReconcilerForgotten");
     }
 
     private void haltARollout() {

@@ -1,6 +1,5 @@
 package io.revtree.cli;
 
-import io.revtree.store.StoreUrl;
 import static io.revtree.cli.WebhookInbox.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,6 +20,7 @@ import io.revtree.server.ServerMetrics;
 import io.revtree.server.TestServers;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -303,12 +303,16 @@ class NotifyTest {
         return java.redirectErrorStream(true).start();
     }
 
+    @Test
+    void eventsNameTheirOrigin() throws IOException {
+        try (RevtreeServer server = TestServers.builder(root)
+                .notifications(receiver("commit"), StoreUrl.parse("postgres://anna:hunter2@db/copy"))
+                .treeName("staging")
+                .start()) {
+            root.remove("/devices/olt-1");
 
-@Test
-void eventsNameTheirOrigin() throws IOException {
-try (RevtreeServer server = TestServers.builder(root).notifications(receiver("commit"), StoreUrl.parse("postgres://anna:hunter2@db/copy")).treeName("staging").start()) {
-root.remove("/devices/olt-1");
-
-assertThat(inbox.first("/hunter2").body()).contains("\"tree\":\"staging\"", "\"store\":\"postgres://db/copy\"");
-}}
+            assertThat(inbox.first("/hunter2").body())
+                    .contains("\"tree\":\"staging\"", "\"store\":\"postgres://db/copy\"");
+        }
+    }
 }

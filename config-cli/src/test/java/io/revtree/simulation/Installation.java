@@ -72,8 +72,9 @@ final class Installation implements AutoCloseable {
         this.clock = clock;
         this.driver = driver;
         keyring = Keyring.generate(keyFile);
-        Schema.Builder types = Schema.builder(FILES, "Net").rules().secret("Dev.pw").sealWith(keyring.publicKey());
-Schema schema = (sharesAddresses ? types : types.unique("Dev.ip")).build();
+        Schema.Builder types =
+                Schema.builder(FILES, "Net").rules().secret("Dev.pw").sealWith(keyring.publicKey());
+        Schema schema = (sharesAddresses ? types : types.unique("Dev.ip")).build();
         String empty = """
                 {"sites": [{"name": "a"}, {"name": "b"}], "profs": [{"name": "core", "mtu": "1500"}, {"name": "edge", "mtu": "1500"}]}""";
         ConfigRoot.builder(store, schema)

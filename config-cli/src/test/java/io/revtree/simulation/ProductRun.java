@@ -70,7 +70,8 @@ final class ProductRun {
         this.transcript = transcript;
         devices = new AddressedDevices(scheduler);
         Instant start = Instant.parse("2030-01-01T00:00:00Z");
-        product = new Installation(keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices, sharesAddresses);
+        product = new Installation(
+                keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices, sharesAddresses);
         addDevicesAndBranches(product);
         hosts = new PullingHosts(product, scheduler, devices::isReachable);
         history = new ServedHistory(product, devices);
@@ -110,7 +111,11 @@ final class ProductRun {
         Scheduler scheduler = new Scheduler(new Random(1), 1);
         List<Result> results = new ArrayList<>();
         scheduler.run(() -> {
-            ProductRun run = new ProductRun(scheduler, keyFile, transcript, script.stream().anyMatch(step -> step.action() == Action.SET_IDENTITY));
+            ProductRun run = new ProductRun(
+                    scheduler,
+                    keyFile,
+                    transcript,
+                    script.stream().anyMatch(step -> step.action() == Action.SET_IDENTITY));
             try {
                 run.restUntilNextStep();
                 script.forEach(step -> results.add(run.take(step)));

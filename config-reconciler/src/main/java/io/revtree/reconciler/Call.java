@@ -178,8 +178,11 @@ final class Call {
             } else if (last == Phase.RUNNING && lease.tenure() == tenure) {
                 edit = fault == null ? succeeded(drift) : failed(errors.of(fault), fault);
             } else if (lease.tenure() != tenure && fault == null && !isObservation()) {
-LOG.warn("Reconciler {}: the call for {} has outlasted the lease, and may have overwritten a newer state; the target is due again", reconciler, path());
-}
+                LOG.warn(
+                        "Reconciler {}: the call for {} has outlasted the lease, and may have overwritten a newer state; the target is due again",
+                        reconciler,
+                        path());
+            }
         } finally {
             outcomes.accept(new Outcome(this, true, edit));
         }

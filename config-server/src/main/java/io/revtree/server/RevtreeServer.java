@@ -1,7 +1,5 @@
 package io.revtree.server;
 
-import io.revtree.service.notify.EventOrigin;
-import io.revtree.store.StoreUrl;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.ScheduledPruning;
@@ -37,11 +35,13 @@ import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Patterns;
 import io.revtree.service.agent.AgentService;
+import io.revtree.service.notify.EventOrigin;
 import io.revtree.service.notify.EventReceiver;
 import io.revtree.service.notify.Notifier;
 import io.revtree.service.root.RootService;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
+import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -212,7 +212,7 @@ public final class RevtreeServer implements AutoCloseable {
         private boolean collectsGarbage;
         private String pathPrefix = "";
         private String treeName = "";
-private @Nullable StoreUrl storeUrl;
+        private @Nullable StoreUrl storeUrl;
         private boolean hasLogin = true;
         private boolean keepsDeadlines = true;
         private int port;

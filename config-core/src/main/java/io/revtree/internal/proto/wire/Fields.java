@@ -50,6 +50,16 @@ public final class Fields {
         return null;
     }
 
+    /** Returns a child field that is among a node's own fields, as a program without it stores it; null if there is none. */
+    public static @Nullable String embeddedChild(MessageShape shape, byte[] own) {
+        for (WireCursor field = new WireCursor(own, 0, own.length); field.next(); ) {
+            if (shape.role(field.number()) == FieldRole.CHILD) {
+                return shape.known(field.number()).name;
+            }
+        }
+        return null;
+    }
+
     /**
      * Returns the stored fields after an update by a program. Data that the program cannot read is kept, except for
      * other members of a oneof that it sets.

@@ -31,6 +31,8 @@ final class TreeEdit {
         Node of(Node node);
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.tree.TreeEdit");
+
     private static final String RESTORE_ABOVE = "; restore that node instead";
 
     private final TreeContext context;
@@ -83,7 +85,20 @@ final class TreeEdit {
         if (!unset) {
             splitter.checkReadOnly(node, own, route.path());
         }
+        if (!node.type().children().isEmpty()) {
+            warnOfLostChildren(node, own);
+        }
         return node.withOwn(own);
+    }
+
+    private void warnOfLostChildren(Node node, byte[] own) {
+        String field = Fields.embeddedChild(node.type().shape(), node.own());
+        if (field != null && Fields.embeddedChild(node.type().shape(), own) == null) {
+            LOG.warn(
+                    "{}: this update drops the children in field {}, which a program without that field has stored. To keep them, put the result of getDeep on the earlier commit",
+                    route.path(),
+                    field);
+        }
     }
 
     /** Checks that the new fields of a keyed child have the key by which the path names it. */

@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.device;
 
-import io.revtree.internal.workflow.records.RecordIds;
 import com.google.protobuf.ByteString;
 import io.revtree.FaultKind;
 import io.revtree.InvalidPathException;
@@ -8,6 +7,7 @@ import io.revtree.ReconcilerException;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.TargetPattern;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.state.CallState;
 import io.revtree.internal.workflow.state.Claims;
 import io.revtree.internal.workflow.state.Claims.Claim;
@@ -96,7 +96,6 @@ public final class Identities {
             });
             released.forEach(this::repeatOthers);
             concerned.stream()
-                    
                     .flatMap(device -> claims.targets(Role.LEAVES, device))
                     .forEach(this::handOver);
         }
@@ -125,9 +124,13 @@ public final class Identities {
         field.of(path, row.device().tried()).ifPresent(held::add);
         Set<String> called = new HashSet<>();
         if (row.call() instanceof CallState.Running open) {
-            if (open.commit().isEmpty()) { called.addAll(held); }
-else if (open.commit().equals(RecordIds.bytes(head.commit().id()))) { wanted.ifPresent(called::add); }
-else { field.of(path, contents.apply(open.commit(), path)).ifPresent(called::add); }
+            if (open.commit().isEmpty()) {
+                called.addAll(held);
+            } else if (open.commit().equals(RecordIds.bytes(head.commit().id()))) {
+                wanted.ifPresent(called::add);
+            } else {
+                field.of(path, contents.apply(open.commit(), path)).ifPresent(called::add);
+            }
         }
         held.addAll(called);
         boolean leaves = row.isRemoved() || row.move().vacates();
@@ -158,9 +161,7 @@ else { field.of(path, contents.apply(open.commit(), path)).ifPresent(called::add
                 records.put(records.state(earlier).after(new TargetEvent.MovedOn(null)));
             }
         }
-        if (!heir.equals(path)
-                && !records.state(path).waits()
-                && !records.hasGiver(records.state(heir))) {
+        if (!heir.equals(path) && !records.state(path).waits() && !records.hasGiver(records.state(heir))) {
             repeat.accept(heir);
             TargetState due = records.state(heir);
             due = due.after(new TargetEvent.MovedFrom(path, due.node().added(), leaver.since(), leaver.sinceTime()));

@@ -366,13 +366,18 @@ public final class Records {
     }
 
     /** Returns that path and any others with the same identity, except those whose removals have failed permanently. */
-    public Stream<TargetState> givers(TargetState row) { return row.move().from().isEmpty() ? Stream.empty()
+    public Stream<TargetState> givers(TargetState row) {
+        return row.move().from().isEmpty()
+                ? Stream.empty()
                 : Stream.concat(Stream.of(row.move().from()), claims.atDeviceOf(row.path(), Claims.Role.LEAVES))
                         .distinct()
                         .map(this::state)
-                        .filter(giver -> giver.move().to().equals(row.path()) && !giver.waits()); }
+                        .filter(giver -> giver.move().to().equals(row.path()) && !giver.waits());
+    }
 
-public boolean hasGiver(TargetState row) { return givers(row).findAny().isPresent(); }
+    public boolean hasGiver(TargetState row) {
+        return givers(row).findAny().isPresent();
+    }
 
     public Sightings sightings() {
         return sightings;
@@ -384,8 +389,7 @@ public boolean hasGiver(TargetState row) { return givers(row).findAny().isPresen
         }
         // The device of a move is still at its old path.
         return state.trouble().isAbsence()
-                        || givers(state)
-                                .anyMatch(giver -> giver.trouble().isAbsence())
+                        || givers(state).anyMatch(giver -> giver.trouble().isAbsence())
                 ? Carrier.Presence.ABSENT
                 : Carrier.Presence.PRESENT;
     }

@@ -1,12 +1,12 @@
 package io.revtree.internal.workflow.state;
 
-import java.util.Objects;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.ledger.LedgerProtos.ClaimRow;
 import io.revtree.ledger.LedgerProtos.Header;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -74,7 +74,8 @@ public final class Claims {
     /** Returns the targets with a claim, by path. */
     public Stream<String> targets(Role role, String device) {
         String claim = role.of(device);
-        return Stream.iterate(rows.first(claim, claim), Objects::nonNull, row -> rows.first(claim, row.getKey())).map(row -> TargetKeys.path(row.getKey().substring(claim.length()), row.getPath()));
+        return Stream.iterate(rows.first(claim, claim), Objects::nonNull, row -> rows.first(claim, row.getKey()))
+                .map(row -> TargetKeys.path(row.getKey().substring(claim.length()), row.getPath()));
     }
 
     /** Returns the targets that have a role at the device that one target wants, which may be among them. */
@@ -94,8 +95,10 @@ public final class Claims {
     public List<Claim> put(String path, Set<Claim> claims) {
         String key = TargetKeys.key(path);
         List<Claim> old = of(path).toList();
-        if (claims.equals(Set.copyOf(old))) { return List.of(); }
-List<Claim> lost = old.stream().filter(claim -> !claims.contains(claim)).toList();
+        if (claims.equals(Set.copyOf(old))) {
+            return List.of();
+        }
+        List<Claim> lost = old.stream().filter(claim -> !claims.contains(claim)).toList();
         lost.forEach(claim -> index(claim, path, false));
         claims.stream().filter(claim -> !old.contains(claim)).forEach(claim -> index(claim, path, true));
         set(
@@ -114,7 +117,10 @@ List<Claim> lost = old.stream().filter(claim -> !claims.contains(claim)).toList(
                     ClaimRow.newBuilder().setPath(TargetKeys.longPath(path)));
         }
         if (claim.role == Role.CONFIGURES) {
-            set(SHARED + claim.device, targets(claim.role, claim.device).limit(2).count() == 2, ClaimRow.newBuilder());
+            set(
+                    SHARED + claim.device,
+                    targets(claim.role, claim.device).limit(2).count() == 2,
+                    ClaimRow.newBuilder());
         }
     }
 
