@@ -10,6 +10,7 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.key.KeyShape;
 import io.revtree.internal.proto.schema.ChildField;
+import io.revtree.internal.proto.wire.Fields;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.node.MessageSplitter;
@@ -19,6 +20,8 @@ import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.util.collection.EditOwner;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out one edit of a tree. It copies the nodes from the root down to the edited one, and shares the rest. If
