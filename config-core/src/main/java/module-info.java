@@ -21,7 +21,9 @@ module io.revtree {
             io.revtree.server,
             io.revtree.service;
     exports io.revtree.internal.workflow.call to
-            io.revtree.reconciler;
+            io.revtree.reconciler,
+            io.revtree.server,
+            io.revtree.service;
     exports io.revtree.internal.workflow.due to
             io.revtree.reconciler;
     exports io.revtree.internal.workflow.lease to

@@ -30,6 +30,8 @@ final class AgentLoad implements AutoCloseable {
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
     private static final Pattern NUMBER = Pattern.compile("\"number\":(\\d+)");
 
+    private static final Pattern COMMIT = Pattern.compile("\"commit\":\"(\\w+)");
+
     private final Selector selector = Selector.open();
     private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
     private final PriorityQueue<Host> pausing = new PriorityQueue<>(Comparator.comparingLong(host -> host.returnNanos));
@@ -94,6 +96,7 @@ final class AgentLoad implements AutoCloseable {
         /** The body of the report that is not acknowledged yet; empty for none. */
         private String report = "";
 
+        private String lastCall = "number=0";
         private long returnNanos;
 
         Host(InetSocketAddress server, String key) {
@@ -135,8 +138,10 @@ final class AgentLoad implements AutoCloseable {
                     ROUTES + (report.isEmpty() ? "/call?path=/lines/" + key : "/report"),
                     "application/json",
                     report);
-            channel.write(StandardCharsets.ISO_8859_1.encode(
-                    request.replace("\r\nHost:", "\r\nAuthorization: Bearer " + key + "\r\nHost:")));
+            channel.write(StandardCharsets.ISO_8859_1.encode(request.replace(
+                    "\r\nHost:",
+                    "\r\nAuthorization: Bearer " + key + "\r\nRevtree-Agent: " + lastCall + "&process=" + key
+                            + "\r\nHost:")));
         }
 
         /** Returns whether the answer is whole. */
@@ -149,9 +154,11 @@ final class AgentLoad implements AutoCloseable {
                 return false;
             }
             Matcher number = NUMBER.matcher(received);
+            Matcher commit = COMMIT.matcher(received);
             if (received.startsWith("HTTP/1.1 503")) {
                 throw new IOException("the server is busy");
-            } else if (number.find()) {
+            } else if (number.find() && commit.find()) {
+                lastCall = "number=" + number.group(1) + "&commit=" + commit.group(1);
                 calls++;
                 report = "{\"path\":\"/lines/" + key + "\",\"number\":" + number.group(1) + ",\"exit_code\":0}";
             } else if (!received.startsWith("HTTP/1.1 204")) {

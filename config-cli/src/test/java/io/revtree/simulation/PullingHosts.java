@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.SecretException;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.service.agent.AgentService;
 import io.revtree.service.request.CallReport;
@@ -104,6 +105,7 @@ final class PullingHosts {
                 .await(
                         product.permit(User.ADMIN),
                         new CallRequest(PULL, targets, Duration.ZERO, false, false),
+                        AgentStatement.NONE,
                         () -> true,
                         call -> answer.complete(Optional.ofNullable(call)));
         scheduler.rest(TimeUnit.MILLISECONDS.toNanos(20));

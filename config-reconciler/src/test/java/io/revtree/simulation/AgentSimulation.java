@@ -12,6 +12,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Retention;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.simulation.ServedFleet.FetchedCall;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.TargetQuery;
@@ -19,8 +20,10 @@ import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * One run with agents, completely decided by its seed. Calls and reports are lost or late, s0 has two agents, the two servers are killed in
- * turn, the store fails and history is pruned. With waves, a change finally cuts every device that gets it off.
+ * turn, the store fails and history is pruned. With waves, a change finally cuts every device that gets it off. Agents that name their
+ * calls are alone with their targets, and their database is restored at the end.
  */
 final class AgentSimulation {
 
@@ -52,11 +56,15 @@ final class AgentSimulation {
     private final List<String> unacknowledged = new ArrayList<>();
 
     private final Set<String> lostFiles = new HashSet<>();
+    private final Map<String, AgentStatement> lastCalls = new HashMap<>();
+    private final boolean namesCalls;
+    private boolean isRestored;
     private boolean isUnreliable = true;
     private int lastValue = 1;
     private int kills;
 
-    AgentSimulation(long seed) {
+    AgentSimulation(long seed, boolean namesCalls) {
+        this.namesCalls = namesCalls;
         random = new Random(seed * 0x9E3779B97F4A7C15L + 3);
         tree = new StagedFleet(random, Duration.ofSeconds(2));
         fleet = new ServedFleet(tree);
@@ -80,19 +88,24 @@ final class AgentSimulation {
             ConfigRoot observer = tree.builder(new InstantStore(tree.state)).load(Campus.getDefaultInstance());
             tree.state.listeners().add(ref -> checkRecords(ref, observer));
             SimulatedProcess hosts = new SimulatedProcess("host", tree.scheduler, 0);
-            Stream.concat(NAMES.stream(), Stream.of(random.nextBoolean() ? "s0" : "*"))
+            Stream.concat(NAMES.stream(), namesCalls ? Stream.empty() : Stream.of(random.nextBoolean() ? "s0" : "*"))
                     .forEach(
                             name -> hosts.thread(name, () -> serve(name, hosts)).start());
             tree.faults.value =
                     random.nextBoolean() ? FaultRates.NONE : new FaultRates(0.02, 0.02, 0.05, 0, 0.02, 0, 0, 0.2, 0);
+            List<Map<String, byte[]>> dumps = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 takeStep();
+                dumps.add(fleet.dump());
                 fleet.rest(random.nextInt(6));
             }
             isUnreliable = false;
             awaitArrival();
             if (hasWaves) {
                 cutOff();
+            }
+            if (namesCalls) {
+                restore(Network.any(dumps, random));
             }
             hosts.die();
         });
@@ -130,10 +143,38 @@ final class AgentSimulation {
         assertThat(tree.devices.values()).noneMatch(config -> config.has(CUTTING));
     }
 
+    /** Each host has had a call since the dump, so none may get another one before a retry. */
+    private void restore(Map<String, byte[]> dump) {
+        step("a last MTU", () -> tree.setMtu(++lastValue));
+        awaitArrival();
+        Map<String, StagedFleet.Config> before = Map.copyOf(tree.devices);
+        isRestored = true;
+        note("restore");
+        fleet.restore(dump);
+        step("an MTU after the restore", () -> tree.setMtu(++lastValue));
+        fleet.rest(90);
+        assertThat(tree.devices).containsAllEntriesOf(before);
+        assertThat(tree.reconcilers().targets(PUSH, TargetQuery.ALL))
+                .filteredOn(target -> before.containsKey(StagedFleet.name(target.path())))
+                .allMatch(target -> target.state() == State.DRIFTED);
+        if (tree.reconcilers().target(PUSH, path("s3")) == null) {
+            tree.devices.remove("s3");
+        }
+        numbers.clear();
+        tree.reconcilers().retryAll(PUSH);
+        awaitArrival();
+    }
+
     private void serve(String name, SimulatedProcess host) {
         while (!host.isDead()) {
             long asked = tree.scheduler.now();
-            FetchedCall call = fleet.await(random.nextInt(2), name, 4, FALL_BACK_SECONDS, lostFiles.contains(name));
+            FetchedCall call = fleet.await(
+                    random.nextInt(2),
+                    name,
+                    4,
+                    FALL_BACK_SECONDS,
+                    lostFiles.contains(name),
+                    lastCalls.getOrDefault(name, AgentStatement.NONE));
             if (call == null) {
                 fleet.rest(1);
                 continue;
@@ -142,6 +183,9 @@ final class AgentSimulation {
             checkIsAlone(call);
             unreported.add(new Unreported(call, asked));
             if (!happens("the call is lost")) {
+                if (namesCalls) {
+                    lastCalls.put(name, call.named("process=" + call.number(), "lasting=true"));
+                }
                 apply(call, StagedFleet.name(call.path()));
             }
         }
@@ -194,10 +238,11 @@ final class AgentSimulation {
 
     private void checkRecords(String ref, ConfigRoot observer) {
         try {
-            for (TargetStatus target : ref.equals(Instance.RECORDS)
+            for (TargetStatus target : ref.equals(Instance.RECORDS) && !isRestored
                     ? observer.reconcilers().targets(PUSH, TargetQuery.ALL)
                     : List.<TargetStatus>of()) {
                 String name = StagedFleet.name(target.path());
+                assertThat(target.state()).as("no false alarm: %s", target).isNotEqualTo(State.DRIFTED);
                 if (target.state() == State.APPLIED && !unacknowledged.contains(name)) {
                     assertThat(tree.devices)
                             .as("an applied device")

@@ -18,7 +18,16 @@ class AgentSimulationTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void callsNeverOverlapAppliedIsTrueAndAllCatchUp(long seed) {
-        AgentSimulation simulation = new AgentSimulation(seed);
+        run(seed, new AgentSimulation(seed, false));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void onlyARestoreHoldsAgentsThatNameTheirCalls(long seed) {
+        run(seed, new AgentSimulation(seed, true));
+    }
+
+    private static void run(long seed, AgentSimulation simulation) {
 
         assertThatCode(simulation::run)
                 .as(() -> "seed " + seed + ":\n" + String.join("\n", simulation.steps()))

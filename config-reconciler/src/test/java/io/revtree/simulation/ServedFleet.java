@@ -10,6 +10,7 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.agent.AgentCall;
 import io.revtree.reconciler.internal.agent.AgentDispatcher;
@@ -21,8 +22,10 @@ import io.revtree.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +58,12 @@ final class ServedFleet {
 
         long number() {
             return input.get("number").getAsLong();
+        }
+
+        /** Returns the statement of an agent whose last call this is. */
+        AgentStatement named(String... further) {
+            return AgentStatement.parse("number=" + number() + "&commit="
+                    + input.get("commit").getAsString() + "&" + String.join("&", further));
         }
 
         boolean is(String flag) {
@@ -113,6 +122,23 @@ final class ServedFleet {
         servers.set(server, startServer());
     }
 
+    /** Returns a dump of the database, which has the leases too. */
+    Map<String, byte[]> dump() {
+        return new TreeMap<>(tree.state.refs());
+    }
+
+    /** Restores a dump while all programs are stopped. */
+    void restore(Map<String, byte[]> dump) {
+        IntStream.range(0, servers.size()).forEach(this::kill);
+        tree.root().close();
+        tree.state.land(Long.MAX_VALUE);
+        Map.copyOf(tree.state.everWritten()).forEach((id, bytes) -> tree.state.write(id, bytes, tree.state.count()));
+        tree.state.refs().clear();
+        tree.state.refs().putAll(dump);
+        tree.reopen();
+        IntStream.range(0, servers.size()).forEach(server -> servers.set(server, startServer()));
+    }
+
     private RunningServer startServer() {
         AtomicReference<@Nullable AgentReconcilers> started = new AtomicReference<>();
         SimulatedProcess process = tree.startProcess(root -> {
@@ -141,6 +167,12 @@ final class ServedFleet {
 
     @Nullable
     FetchedCall await(int server, String name, int seconds, int fallBackSeconds, boolean isLost) {
+        return await(server, name, seconds, fallBackSeconds, isLost, AgentStatement.NONE);
+    }
+
+    @Nullable
+    FetchedCall await(
+            int server, String name, int seconds, int fallBackSeconds, boolean isLost, AgentStatement statement) {
         return request(server, reconciler -> {
             CompletableFuture<Optional<AgentCall>> answer = new CompletableFuture<>();
             Runnable leave = reconciler.await(
@@ -149,6 +181,7 @@ final class ServedFleet {
                             name,
                             target -> true,
                             Duration.ofSeconds(fallBackSeconds),
+                            statement,
                             target -> true,
                             call -> assertThat(answer.complete(Optional.ofNullable(call)))
                                     .as("the only answer")

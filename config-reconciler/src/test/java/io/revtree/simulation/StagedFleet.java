@@ -139,12 +139,20 @@ final class StagedFleet {
     void create(int switches) {
         Site.Builder site = Site.newBuilder().setName("a");
         IntStream.range(0, switches).forEach(i -> site.addSwitches(node("s" + i, 1)));
-        root = builder(store(new SimulatedProcess("operator", scheduler, 0), new CurrentRates(FaultRates.NONE)))
+        root = ofOperator(0)
                 .create(Campus.newBuilder()
                         .addSites(site)
                         .addProfiles(Profile.newBuilder().setName("lab").setMtu(1400))
                         .addProfiles(Profile.newBuilder().setName("office").setMtu(1500))
                         .build());
+    }
+
+    void reopen() {
+        root = ofOperator(scheduler.random().nextLong()).load(Campus.getDefaultInstance());
+    }
+
+    private ConfigRoot.Builder ofOperator(long seed) {
+        return builder(store(new SimulatedProcess("operator", scheduler, seed), new CurrentRates(FaultRates.NONE)));
     }
 
     private KvStore store(SimulatedProcess process, CurrentRates rates) {

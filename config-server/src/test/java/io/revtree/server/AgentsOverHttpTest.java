@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -254,5 +255,19 @@ class AgentsOverHttpTest {
         assertThat(report("'path':'/devices/onu','number':0,'exit_code':0").body())
                 .contains("409", "is not open");
         assertThat(status().notFetched()).isTrue();
+    }
+
+    @Test
+    void aMalformedStatementIsRefusedAndOneOfAnotherTargetIsIgnored() {
+        String unknown = "number=7&commit=" + "a".repeat(64);
+        Function<String, Integer> ask = header -> network.send(
+                        "POST", CALL + "/devices/onu", "", "", "Authorization", login, "Revtree-Agent", header)
+                .statusCode();
+
+        assertThat(List.of("number=x", "number=7", "number=-1", unknown + "&path=%"))
+                .map(ask)
+                .containsOnly(400);
+        assertThat(ask.apply(unknown + "&path=/devices/olt&later=1")).isEqualTo(200);
+        assertThat(network.root.reconcilers().status("web").drifted()).isZero();
     }
 }

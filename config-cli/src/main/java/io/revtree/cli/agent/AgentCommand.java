@@ -13,11 +13,9 @@ import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.client.AgentRoutes;
 import io.revtree.service.client.Credentials;
 import io.revtree.service.request.CallRequest;
-import io.revtree.service.text.Text;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -80,9 +78,18 @@ public final class AgentCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write the target to this file before the command, and put the old file back if that fails."
-                    + " It is YAML for .yaml and .yml, and otherwise JSON.")
+            description =
+                    "Write the target to this file before the command, and if that fails, put the old file back and run it again."
+                            + " It is YAML for .yaml and .yml, and otherwise JSON.")
     private @Nullable Path outFile;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            converter = FileMode.Octal.class,
+            description =
+                    "The mode of that file, such as 640 for a reader in its group; by default 600. Owner and group stay.")
+    private @Nullable FileMode mode;
 
     @Option(
             names = "--fall-back",
@@ -99,7 +106,11 @@ public final class AgentCommand extends Subcommand {
             throw usage(
                     "write the name, one PATH and the options, then -- and the command; only --out needs no command");
         }
-        if (ConfigPath.parse(path).segments().contains("*") && (outFile != null || !fallBack.isZero())) {
+        if (mode != null && outFile == null) {
+            throw usage("--mode is the mode of the file of --out; give that too");
+        }
+        boolean isPattern = ConfigPath.parse(path).segments().contains("*");
+        if (isPattern && (outFile != null || !fallBack.isZero())) {
             throw usage("--out and --fall-back are for a single target; give its path instead of a pattern");
         }
         String url = server != null ? server : terminal().variable("REVTREE_SERVER");
@@ -110,15 +121,38 @@ public final class AgentCommand extends Subcommand {
         AgentRoutes routes = new AgentRoutes(
                 url, token == null ? () -> null : token, new CallRequest(name, path, fallBack, false, outFile != null));
         LocalDriver.Runner program = runner(ProgramEnvironment.of(terminal().environment(), url));
+        Path state = stateFolder();
+        if (state == null && !fallBack.isZero()) {
+            throw usage("--fall-back needs a folder that survives a reboot; set STATE_DIRECTORY");
+        }
         // The time-outs of a call and of its report limit the wait for the end.
         try (CommandEnd end = new CommandEnd(Integer.MAX_VALUE);
-                WantedFile file = outFile == null ? null : new WantedFile(outFile);
-                CallJournal journal = fallBack.isZero() ? null : new CallJournal(stateFolder())) {
+                WantedFile file = outFile == null
+                        ? null
+                        : new WantedFile(outFile, mode == null ? DurableFiles.PRIVATE : mode.permissions());
+                CallJournal journal = state == null || fallBack.isZero() ? null : new CallJournal(state);
+                LastCall last = new LastCall(isPattern, this::log)) {
+            if (state != null) {
+                // The home of a container is new at each start.
+                last.keepIn(
+                        state.resolve("last-"
+                                + hashed(
+                                        outFile == null
+                                                ? ""
+                                                : outFile.toAbsolutePath()
+                                                        .normalize()
+                                                        .toString())),
+                        terminal().variable("STATE_DIRECTORY") != null);
+            }
+            if (file != null) {
+                prepare(file);
+            }
             log("the agent of " + name + " has started for " + path);
             await(
                     new AgentLoop(
                             routes,
                             new LocalDriver(file, program),
+                            last,
                             journal,
                             fallBack,
                             AgentClock.until(end),
@@ -126,6 +160,15 @@ public final class AgentCommand extends Subcommand {
                     end);
         } catch (IOException e) {
             throw unusable(e);
+        }
+    }
+
+    private void prepare(WantedFile file) throws IOException {
+        if (mode != null) {
+            file.applyMode();
+        } else if (file.isShared()) {
+            log("after the next call, only its owner can read " + outFile
+                    + "; if another user needs it, give --mode, such as --mode 640");
         }
     }
 
@@ -165,15 +208,16 @@ public final class AgentCommand extends Subcommand {
     }
 
     private static CommandFault unusable(IOException e) {
-        String file = e instanceof FileSystemException named ? named.getFile() : "its files";
-        return new CommandFault(
-                "the agent cannot use " + file + " (" + Text.reason(e) + "); give it a folder that it may write", e);
+        return new CommandFault("the agent " + DurableFiles.describe(e) + "; give it a folder that it may write", e);
     }
 
-    /** Returns a folder for this target. Its name leaves out the server, whose URL a call may change. */
-    private Path stateFolder() {
-        String own =
-                "agent-" + UUID.nameUUIDFromBytes((name + ConfigPath.parse(path)).getBytes(StandardCharsets.UTF_8));
+    private static UUID hashed(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns a folder for this target, or null. Its name leaves out the server, whose URL a call may change. */
+    private @Nullable Path stateFolder() {
+        String own = "agent-" + hashed(name + ConfigPath.parse(path));
         String ofService = terminal().variable("STATE_DIRECTORY");
         if (ofService != null) {
             return Path.of(ofService.split(File.pathSeparator, 2)[0], own);
@@ -183,10 +227,7 @@ public final class AgentCommand extends Subcommand {
             return Path.of(ofUser, "revtree", own);
         }
         String home = terminal().variable("HOME");
-        if (home == null) {
-            throw usage("--fall-back needs a folder that survives a reboot; set STATE_DIRECTORY");
-        }
-        return Path.of(home, ".local", "state", "revtree", own);
+        return home == null ? null : Path.of(home, ".local", "state", "revtree", own);
     }
 
     private void log(String text) {

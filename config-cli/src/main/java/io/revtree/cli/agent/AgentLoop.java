@@ -23,6 +23,9 @@ final class AgentLoop {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
     private static final Duration REPORT_LIMIT = Duration.ofMinutes(1);
 
+    /** A request that lasts so long has probably waited at the server, until a proxy has ended it. */
+    private static final Duration LONG_WAIT = Duration.ofSeconds(2);
+
     /** The time for one report. An agent that starts after its deadline still gets it. */
     private static final Duration LAST_CHANCE = Duration.ofSeconds(5);
 
@@ -34,6 +37,7 @@ final class AgentLoop {
 
     private final AgentRoutes server;
     private final LocalDriver driver;
+    private final LastCall last;
     private final @Nullable CallJournal journal;
     private final Duration fallBack;
     private final AgentClock clock;
@@ -45,12 +49,14 @@ final class AgentLoop {
     AgentLoop(
             AgentRoutes server,
             LocalDriver driver,
+            LastCall last,
             @Nullable CallJournal journal,
             Duration fallBack,
             AgentClock clock,
             Consumer<String> log) {
         this.server = server;
         this.driver = driver;
+        this.last = last;
         this.journal = journal;
         this.fallBack = fallBack;
         this.clock = clock;
@@ -65,7 +71,7 @@ final class AgentLoop {
         }
         int failures = 0;
         while (!clock.stopsWithin(failures == 0 ? Duration.ZERO : pause(failures))) {
-            failures = serve() ? 0 : failures + 1;
+            failures = serve(failures);
         }
     }
 
@@ -74,11 +80,13 @@ final class AgentLoop {
         poll.complete(Result.unanswered(""));
     }
 
-    /** Asks for one call and makes it. Returns whether the next request may follow at once. */
-    private boolean serve() throws IOException, InterruptedException {
+    /** Asks for one call and makes it. Returns the new number of failures, which sets the pause before the next request. */
+    private int serve(int failures) throws IOException, InterruptedException {
         Instant asked = clock.now();
         // Without an acknowledged call, the next change would have no way back.
-        poll = server.call(driver.hasLostFile() || (journal != null && !journal.hasAcknowledged()));
+        poll = server.call(
+                driver.hasLostFile() || (journal != null && !journal.hasAcknowledged()),
+                last.statement(driver.digest()));
         if (clock.stopsWithin(Duration.ZERO)) {
             wake();
         }
@@ -87,15 +95,20 @@ final class AgentLoop {
             throw new CommandFault(answer.fault());
         }
         if (logged(answer).status() != 200) {
-            return answer.status() == 204 && clock.now().isAfter(asked.plus(PAUSE_FIRST));
+            if (answer.status() == 204 && clock.now().isAfter(asked.plus(PAUSE_FIRST))) {
+                return 0;
+            }
+            return !answer.isAnswered() && clock.now().isAfter(asked.plus(LONG_WAIT)) ? 1 : failures + 1;
         }
         make(answer.body());
-        return !driver.hasLostFile(); // a program that moves its file away would be called without a pause
+        // A program that moves its file away would be called without a pause.
+        return driver.hasLostFile() ? failures + 1 : 0;
     }
 
     private void make(JsonObject call) throws IOException, InterruptedException {
+        last.begin(call);
         if (journal == null) {
-            deliver(ended(call, driver.apply(call, false)));
+            deliver(apply(call));
             return;
         }
         try {
@@ -104,8 +117,25 @@ final class AgentLoop {
             deliver(ended(call, LocalDriver.failure(e)));
             return;
         }
-        JsonObject report = ended(call, driver.apply(call, false));
-        settle(journal, call, report, fallBack);
+        settle(journal, call, apply(call), fallBack);
+    }
+
+    /** Makes a call, and returns its report. A service that a rejected file has stopped gets the old one, even if no server answers. */
+    private JsonObject apply(JsonObject call) throws InterruptedException {
+        Instant late = clock.now()
+                .plus(Duration.ofSeconds(call.get("timeout").getAsLong()).dividedBy(4));
+        LocalDriver.Outcome outcome = driver.apply(call, false);
+        JsonObject report = ended(call, outcome.exit());
+        if (outcome.needsReload()) {
+            if (clock.now().isAfter(late)) {
+                Result unused = send(report, LAST_CHANCE); // after a second run, it might come too late to count
+            }
+            int code = driver.reload(call).code();
+            log.accept(name(call) + ": the old file is back, and the program "
+                    + (code == 0 ? "has run with it" : "fails with it too, with exit code " + code));
+        }
+        last.left(driver.digest());
+        return report;
     }
 
     /** Takes up the call that an earlier process has left open. */
@@ -164,7 +194,8 @@ final class AgentLoop {
         JsonObject back = files.wayBack(call);
         for (int attempt = 1; ; attempt++) {
             back.addProperty("attempt", attempt);
-            ProgramExit exit = driver.apply(back, true);
+            ProgramExit exit = driver.apply(back, true).exit();
+            last.left(driver.digest());
             if (exit.code() == 0) {
                 break;
             }

@@ -1,12 +1,17 @@
 package io.revtree.cli.agent;
 
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.service.text.Text;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,11 +20,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.Set;
 
 /** Changes of files that are atomic, and on disk when they return. The caller holds the {@link #lock} for these files. */
 final class DurableFiles {
+    static final Set<PosixFilePermission> PRIVATE =
+            Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+
     private static final boolean IS_POSIX =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
@@ -46,28 +57,92 @@ final class DurableFiles {
 
     /** Replaces a file by one that only its present owner can read. */
     static void write(Path file, String text) throws IOException {
-        Path draft = beside(file, "new");
-        Files.deleteIfExists(draft);
-        try (FileChannel channel = openPrivate(draft, StandardOpenOption.CREATE_NEW)) {
-            // A writer passes small parts on. The JDK would keep a native buffer as large as the whole text.
-            Writer writer = Channels.newWriter(channel, StandardCharsets.UTF_8);
-            writer.write(text);
-            writer.flush();
-            if (IS_POSIX && Files.exists(file) && !Files.getOwner(file).equals(Files.getOwner(draft))) {
-                Files.getFileAttributeView(draft, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                        .setOwner(Files.getOwner(file));
-            }
-            channel.force(true);
-        }
-        move(draft, file);
+        write(file, text, PRIVATE);
     }
 
-    /** Copies a file with its owner and its mode. */
+    /** Replaces a file by one with the same owner and group. */
+    static void write(Path file, String text, Set<PosixFilePermission> mode) throws IOException {
+        Path draft = beside(file, "new");
+        Files.deleteIfExists(draft);
+        try {
+            try (FileChannel channel = openPrivate(draft, StandardOpenOption.CREATE_NEW)) {
+                // A writer passes small parts on. The JDK would keep a native buffer as large as the whole text.
+                Writer writer = Channels.newWriter(channel, StandardCharsets.UTF_8);
+                writer.write(text);
+                writer.flush();
+                copyOwners(file, draft);
+                if (!mode.equals(PRIVATE)) {
+                    setMode(draft, mode);
+                }
+                channel.force(true);
+            }
+            move(draft, file);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** Copies a file with its owner, its group and its mode. */
     static void copy(Path from, Path to) throws IOException {
         Path draft = beside(from, "new");
-        Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
-        sync(draft);
-        move(draft, to);
+        try {
+            Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            copyOwners(from, draft); // the JDK ignores a failure of this
+            sync(draft);
+            move(draft, to);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    private static void copyOwners(Path from, Path to) throws IOException {
+        if (!IS_POSIX || !Files.exists(from)) {
+            return;
+        }
+        PosixFileAttributes wanted = Files.readAttributes(from, PosixFileAttributes.class);
+        PosixFileAttributeView draft = attributes(to);
+        try {
+            if (!draft.readAttributes().group().equals(wanted.group())) {
+                draft.setGroup(wanted.group());
+            }
+            if (!draft.getOwner().equals(wanted.owner())) {
+                draft.setOwner(wanted.owner());
+            }
+        } catch (FileSystemException e) {
+            throw new CommandFault(
+                    from + " cannot keep its owner and group, " + wanted.owner().getName() + ":"
+                            + wanted.group().getName() + "; run the agent as root, or as that user and in that group",
+                    e);
+        }
+    }
+
+    /** Returns the mode of a file; {@link #PRIVATE} if it has none. */
+    static Set<PosixFilePermission> mode(Path file) throws IOException {
+        return IS_POSIX && Files.exists(file) ? Files.getPosixFilePermissions(file) : PRIVATE;
+    }
+
+    static void setMode(Path file, Set<PosixFilePermission> mode) throws IOException {
+        if (IS_POSIX && !mode(file).equals(mode)) {
+            attributes(file).setPermissions(mode);
+        }
+    }
+
+    private static PosixFileAttributeView attributes(Path file) {
+        return Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Returns the file and the reason of a fault. For the most common ones, the JDK has the reason only in the name of a class. */
+    static String describe(IOException e) {
+        if (!(e instanceof FileSystemException named)) {
+            return "cannot use its files (" + e.getMessage() + ")";
+        }
+        String reason = Objects.requireNonNullElse(named.getReason(), Text.reason(e));
+        if (e instanceof AccessDeniedException) {
+            reason = "permission denied";
+        } else if (e instanceof FileAlreadyExistsException || e instanceof DirectoryNotEmptyException) {
+            reason = "another file is in the way";
+        }
+        return "cannot use " + named.getFile() + " (" + reason + ")";
     }
 
     static void move(Path from, Path to) throws IOException {
@@ -92,10 +167,7 @@ final class DurableFiles {
     private static FileChannel openPrivate(Path file, StandardOpenOption creation) throws IOException {
         Set<OpenOption> options = Set.of(creation, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         return IS_POSIX
-                ? FileChannel.open(
-                        file,
-                        options,
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+                ? FileChannel.open(file, options, PosixFilePermissions.asFileAttribute(PRIVATE))
                 : FileChannel.open(file, options);
     }
 }

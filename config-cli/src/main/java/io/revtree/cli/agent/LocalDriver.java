@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,23 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
         ProgramExit run(String input, Duration timeout) throws IOException, InterruptedException;
     }
 
+    /**
+     * The end of a call.
+     *
+     * @param needsReload whether the program has failed with a new file, and has yet to learn that the old one is back
+     */
+    record Outcome(ProgramExit exit, boolean needsReload) {}
+
     static ProgramExit failure(Throwable fault) {
-        return new ProgramExit(IO_ERROR, "the agent could not make the call: " + fault);
+        String reason = fault instanceof FileSystemException e
+                ? DurableFiles.describe(e)
+                : fault instanceof CommandFault ? fault.getMessage() : fault.toString();
+        return new ProgramExit(IO_ERROR, "the agent could not make the call: " + reason);
+    }
+
+    /** Returns the digest of the file; empty without {@code --out}. */
+    String digest() {
+        return file == null ? "" : file.digest();
     }
 
     boolean hasLostFile() {
@@ -34,26 +50,48 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
     }
 
     /** Makes a call. The file of a way back stays even after a failure, since the one before it has cut the line. */
-    ProgramExit apply(JsonObject call, boolean isWayBack) throws InterruptedException {
+    Outcome apply(JsonObject call, boolean isWayBack) throws InterruptedException {
         try {
             if (file == null || call.get("removed").getAsBoolean()) {
-                return run(call);
+                return new Outcome(run(call), false);
             }
+            file.followLinks();
             if (isWayBack) {
                 file.dropBackup();
             } else {
                 file.backUp();
             }
+            ProgramExit exit;
+            String tried;
             try {
                 file.write(call.get("wanted"));
-                ProgramExit exit = run(call);
+                tried = file.digest();
+                exit = run(call);
                 if (exit.code() == 0) {
                     file.dropBackup();
+                    file.checkLinks();
                 }
-                return exit;
             } finally {
                 file.restore();
             }
+            return new Outcome(
+                    exit, exit.code() != 0 && !file.isLost() && !file.digest().equals(tried));
+        } catch (IOException | CommandFault | OutOfMemoryError e) {
+            return new Outcome(failure(e), false);
+        }
+    }
+
+    /** Runs the program for the file that was put back. Without an applied state, {@code wanted} stays, since null means a removal. */
+    ProgramExit reload(JsonObject failed) throws InterruptedException {
+        JsonObject back = new JsonObject();
+        failed.asMap().forEach(back::add);
+        if (failed.get("applied") instanceof JsonObject applied) {
+            back.add("wanted", applied);
+        }
+        back.add("tried", failed.get("wanted"));
+        back.addProperty("certain", false);
+        try {
+            return run(back);
         } catch (IOException | CommandFault | OutOfMemoryError e) {
             return failure(e);
         }

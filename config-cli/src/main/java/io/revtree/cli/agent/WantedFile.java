@@ -5,60 +5,167 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Set;
 
 /** The file of {@code --out}. While a program tries a new one, the old one lies beside it, where it survives a kill. Not thread-safe. */
 final class WantedFile implements AutoCloseable {
-    private final Path file;
+    /** The limit of Linux. */
+    private static final int LINKS_MAX = 40;
+
+    private final Path named;
     private final Format format;
-    private final Path backup;
+    private final Set<PosixFilePermission> mode;
 
-    /** Stands for the backup if there was no file. A rejected file must not stay for the next start of its service. */
-    private final Path absence;
+    /** The place to which the links of the name have led at the last call. A rename would replace a link. */
+    private Path file;
 
-    private final FileChannel lock;
+    private FileChannel lock;
 
-    WantedFile(Path path) throws IOException {
-        if (Files.exists(path) && !Files.isRegularFile(path)) {
-            throw new CommandFault(path + " is not a regular file; give --out a file that the agent may replace");
+    WantedFile(Path path, Set<PosixFilePermission> mode) throws IOException {
+        this.named = path.toAbsolutePath();
+        this.format = Format.ofFile(path.toString());
+        this.mode = mode;
+        this.file = resolve();
+        this.lock = DurableFiles.lock(file);
+    }
+
+    /** Follows links as open(2) does, also to a file that does not exist yet. */
+    private Path resolve() throws IOException {
+        try {
+            if (!Files.readAttributes(named, BasicFileAttributes.class).isRegularFile()) {
+                throw new CommandFault(named + " is not a regular file; give --out a file that the agent may replace");
+            }
+            return named.toRealPath();
+        } catch (NoSuchFileException e) {
+            Path place = named;
+            for (int i = 0; i < LINKS_MAX && Files.isSymbolicLink(place); i++) {
+                place = place.resolveSibling(Files.readSymbolicLink(place));
+            }
+            return place.resolveSibling("").toRealPath().resolve(place.getFileName());
         }
-        file = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath(); // a rename would replace a link
-        format = Format.ofFile(path.toString());
-        backup = DurableFiles.beside(file, "old");
-        absence = DurableFiles.beside(file, "none");
-        lock = DurableFiles.lock(file);
+    }
+
+    /** Moves to the place that the name has at present, as after a deployment has switched a link. */
+    void followLinks() throws IOException {
+        Path place = resolve();
+        if (!place.equals(file)) {
+            FileChannel next = DurableFiles.lock(place);
+            lock.close();
+            lock = next;
+            file = place;
+        }
+    }
+
+    /** Throws if a link was switched during a call, and leads to another content. */
+    void checkLinks() throws IOException {
+        if (!resolve().equals(file) && !digest().equals(digest(file))) {
+            throw new CommandFault("a link in " + named + " was switched during the call");
+        }
+    }
+
+    /** Gives an existing file its mode, since a new option causes no call. */
+    void applyMode() throws IOException {
+        if (Files.exists(file)) {
+            DurableFiles.setMode(file, mode);
+        }
+    }
+
+    /** Returns whether others than its owner may read the file. */
+    boolean isShared() throws IOException {
+        return !Collections.disjoint(
+                DurableFiles.mode(file), Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ));
     }
 
     /** Returns whether the file is missing or empty. */
     boolean isLost() {
-        return file.toFile().length() == 0;
+        return named.toFile().length() == 0;
+    }
+
+    /** Returns the digest of the content that a reader finds under the name. */
+    String digest() {
+        return digest(named);
+    }
+
+    private static String digest(Path path) {
+        if (!Files.isRegularFile(path)) {
+            return "missing";
+        }
+        try (var content = new DigestInputStream(Files.newInputStream(path), MessageDigest.getInstance("SHA-256"))) {
+            content.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(content.getMessageDigest().digest());
+        } catch (IOException e) {
+            return "unreadable";
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     void backUp() throws IOException {
         restore();
         if (Files.exists(file)) {
-            DurableFiles.copy(file, backup);
+            DurableFiles.copy(file, backup());
         } else {
-            DurableFiles.write(absence, "");
+            DurableFiles.write(absence(), "");
         }
     }
 
     void write(JsonElement wanted) throws IOException {
-        DurableFiles.write(file, (format == Format.YAML ? Json.yaml(wanted) : wanted.toString()) + "\n");
+        try {
+            DurableFiles.write(file, (format == Format.YAML ? Json.yaml(wanted) : wanted.toString()) + "\n", mode);
+        } catch (FileSystemException e) {
+            if (e.getOtherFile() == null) {
+                throw e;
+            }
+            dropBackup(); // the rename has failed, so the old file is still in place
+            throw notReplaceable(e);
+        }
+    }
+
+    /** The JDK has no class for EBUSY, and its text depends on the locale. */
+    private CommandFault notReplaceable(FileSystemException e) {
+        return new CommandFault(
+                file + " cannot be replaced (" + Objects.requireNonNullElse(e.getReason(), e.toString())
+                        + "); if it is a mount, mount the folder instead of the file",
+                e);
+    }
+
+    private Path backup() {
+        return DurableFiles.beside(file, "old");
+    }
+
+    /** Stands for the backup if there was no file. A rejected file must not stay for the next start of its service. */
+    private Path absence() {
+        return DurableFiles.beside(file, "none");
     }
 
     void dropBackup() throws IOException {
-        DurableFiles.delete(backup);
-        DurableFiles.delete(absence);
+        DurableFiles.delete(backup());
+        DurableFiles.delete(absence());
     }
 
     /** Puts the backup in place, if there is one. */
     void restore() throws IOException {
-        if (Files.exists(backup)) {
-            DurableFiles.move(backup, file);
-        } else if (Files.exists(absence)) {
+        if (Files.exists(backup())) {
+            try {
+                DurableFiles.move(backup(), file);
+            } catch (FileSystemException e) {
+                throw notReplaceable(e);
+            }
+        } else if (Files.exists(absence())) {
             DurableFiles.delete(file);
         }
         dropBackup();

@@ -23,11 +23,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests for {@code agent}, {@code reconcile --agents} and the examples of their guide, at a real server. */
 @DisabledOnOs(OS.WINDOWS)
@@ -157,6 +160,8 @@ class AgentCommandTest {
         cli.run(words("agent web /hosts/* @h1 --out ./f")).fails(2, "single target");
         cli.run(words("agent web /hosts/h1 @h1 --fall-back 2h -- true")).fails(2, "at most 1h");
         cli.run(words("agent web /hosts/h1 @h1 --fall-back 2m -- true")).fails(2, "STATE_DIRECTORY");
+        cli.run(words("agent web /hosts/h1 @h1 --mode 640 -- true")).fails(2, "--out");
+        cli.run(words("agent web /hosts/h1 @h1 --out ./f --mode 4755")).fails(2, "three octal digits");
         cli.run(words("agent web /hosts/h1 @h1 -- ./none")).fails(1, "no such file");
         cli.run(words("agent web /hosts/h1 @h1 --out ./")).fails(1, "not a regular file");
         cli.run(words("agent web /hosts/h1 @h1 --out ./none/f")).fails(1, "cannot use");
@@ -209,7 +214,37 @@ class AgentCommandTest {
 
     @Test
     @Tag("ci")
-    void theScriptOfTheGuideReportsAFailureAndRepeatsARefusedReport() throws Exception {
+    void anEditedFileAndASecondAgentShowInTheStatus() throws IOException {
+        succeed("reconcile web /hosts/* --agents");
+        cli.with("HOME", folder.toString());
+        try (RunningCommand agent = cli.start(words("agent web /hosts/h1 @h1 --out ./h1.json"))) {
+            agent.await(() -> status().contains("1 of 2 applied"));
+        }
+        Path file = cli.file("h1.json", "edited");
+
+        try (RunningCommand agent = cli.start(words("agent web /hosts/h1 @h1 --out ./h1.json --mode 640"))) {
+            agent.await(() -> status().contains("file has changed"));
+            try (RunningCommand twin = cli.start(words("agent web /hosts/h1 @h1 -- true"))) {
+                twin.await(() -> status().contains("two agents"));
+            }
+        }
+        assertThat(file).hasContent("edited");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-r-----");
+    }
+
+    static Stream<Named<String>> scripts() throws IOException {
+        return Stream.of(
+                Named.of("present", shown(3)),
+                Named.of(
+                        "0.4",
+                        Files.readString(Path.of("src/test/resources/io/revtree/cli/release/guide-agent-0.4.sh"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    @Tag("ci")
+    void theScriptOfTheGuideReportsAFailureAndRepeatsARefusedReport(String script) throws Exception {
         assumeThat(new ProcessBuilder("sh", "-c", "command -v jq && command -v curl && command -v timeout")
                         .start()
                         .waitFor())
@@ -223,7 +258,7 @@ class AgentCommandTest {
                 "[ -e input ] && exit; cat >input; mv admin.token good.token; echo bad >admin.token; echo 'no \"disk\"'; exit 65");
         ProcessBuilder builder = new ProcessBuilder(
                         "sh",
-                        cli.file("agent.sh", shown(3)).toString(),
+                        cli.file("agent.sh", script).toString(),
                         url,
                         "web",
                         "/hosts/a%2Fb c+",

@@ -1,6 +1,7 @@
 package io.revtree.cli.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
@@ -8,6 +9,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.client.AgentRoutes;
 import io.revtree.service.request.CallRequest;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests for the decisions of an agent, with a clock that only its pauses advance, and a server that gives prepared answers. */
@@ -56,6 +59,11 @@ class AgentLoopTest {
     private final List<String> reports = new CopyOnWriteArrayList<>();
 
     private final List<String> polls = new CopyOnWriteArrayList<>();
+    private final List<AgentStatement> statements = new CopyOnWriteArrayList<>();
+
+    /** The inputs of the runs after a file was put back, which neither cut nor mend the line. */
+    private final List<JsonObject> reloads = new ArrayList<>();
+
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
     private final List<JsonObject> inputs = new ArrayList<>();
     private final List<Instant> times = new ArrayList<>();
@@ -65,7 +73,8 @@ class AgentLoopTest {
     private final Queue<IntSupplier> runs = new ArrayDeque<>();
 
     private HttpServer server;
-    private Instant now = Instant.EPOCH;
+    private volatile Instant now = Instant.EPOCH;
+    private volatile Duration proxyTimeout = Duration.ZERO;
     private int number;
     private volatile boolean isCut;
     private volatile boolean isIdle;
@@ -89,6 +98,7 @@ class AgentLoopTest {
             http.getResponseHeaders().add("Connection", "close");
         }
         if (isCut) {
+            pass(proxyTimeout);
             send(http, PROXY_ERROR, "application/problem+json", "{}");
         } else if (!refusals.isEmpty()) {
             send(
@@ -98,6 +108,7 @@ class AgentLoopTest {
                     "{\"kind\": \"TRY_AGAIN\", \"detail\": \"refused\"}");
         } else if (body.isEmpty()) {
             polls.add(http.getRequestURI().getQuery());
+            statements.add(AgentStatement.parse(http.getRequestHeaders().getFirst(AgentStatement.HEADER)));
             isIdle = calls.isEmpty();
             send(
                     http,
@@ -128,9 +139,14 @@ class AgentLoopTest {
                         "{path: '/hosts/a', number: %d, wanted: %d, removed: false, certain: true, timeout: 30, rollback: false}"
                                 .formatted(number, number))
                 .getAsJsonObject();
+        call.addProperty("commit", "c".repeat(64));
         List.of(flags).forEach(flag -> call.addProperty(flag, true));
         calls.add(call);
         runs.add(run);
+    }
+
+    private synchronized void pass(Duration time) {
+        now = now.plus(time);
     }
 
     private int cut(int code) {
@@ -181,7 +197,7 @@ class AgentLoopTest {
                     return now.isAfter(end);
                 }
                 pauses.add(time);
-                now = now.plus(time);
+                pass(time);
                 return isIdle || now.isAfter(end);
             }
         };
@@ -189,14 +205,24 @@ class AgentLoopTest {
                 "http://127.0.0.1:" + server.getAddress().getPort(),
                 () -> "token",
                 new CallRequest("web", "/hosts/a", FALL_BACK, false, true));
-        try (WantedFile file = new WantedFile(out());
-                CallJournal journal = new CallJournal(folder)) {
+        try (WantedFile file = new WantedFile(out(), DurableFiles.PRIVATE);
+                CallJournal journal = new CallJournal(folder);
+                LastCall last = new LastCall(false, log::add)) {
+            last.keepIn(folder.resolve("last"), true);
             LocalDriver driver = new LocalDriver(file, (input, timeout) -> {
-                inputs.add(JsonParser.parseString(input).getAsJsonObject());
+                JsonObject given = JsonParser.parseString(input).getAsJsonObject();
+                given.remove("commit");
+                if (given.has("tried") && !given.has("attempt")) {
+                    given.addProperty("file", Files.readString(out()).strip());
+                    given.addProperty("reports", reports.size());
+                    reloads.add(given);
+                    return new ProgramExit(0, "");
+                }
+                inputs.add(given);
                 times.add(now);
                 return new ProgramExit(runs.isEmpty() ? mend(0) : runs.remove().getAsInt(), "hunter2");
             });
-            new AgentLoop(routes, driver, journal, FALL_BACK, clock, log::add).run();
+            new AgentLoop(routes, driver, last, journal, FALL_BACK, clock, log::add).run();
         }
     }
 
@@ -364,7 +390,7 @@ class AgentLoopTest {
     @Test
     void theFileOfAKilledAgentIsPutBackButNotThatOfARunningOne() throws Exception {
         Files.writeString(out(), "old");
-        try (WantedFile other = new WantedFile(out())) {
+        try (WantedFile other = new WantedFile(out(), DurableFiles.PRIVATE)) {
             other.backUp();
             other.write(new JsonPrimitive(7));
             assertThatThrownBy(this::run).hasMessageContaining("another agent");
@@ -385,5 +411,52 @@ class AgentLoopTest {
 
         assertThat(applied()).as("the program runs although the file is equal").containsExactly(1);
         assertThat(polls).map(query -> query.contains("lost=true")).containsExactly(true, false, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "20, 1"})
+    void theProgramRunsAgainWithTheOldFileAndASlowOneIsReportedFirst(int seconds, int reported) throws Exception {
+        Files.writeString(out(), "old");
+        call(() -> {
+            pass(Duration.ofSeconds(seconds));
+            return 65;
+        });
+        calls.element().add("applied", JsonParser.parseString("{a: 0}"));
+        run();
+
+        assertThat(reloads)
+                .containsExactly(JsonParser.parseString(
+                                "{path: '/hosts/a', number: 1, wanted: {a: 0}, applied: {a: 0}, tried: 1, removed: false, certain: false, file: old, reports: %d}"
+                                        .formatted(reported))
+                        .getAsJsonObject());
+        assertThat(reports).containsOnly("1:65");
+    }
+
+    @Test
+    void aRestartedAgentNamesItsLastCallAndOnlyChangesAfterItsProgram() throws Exception {
+        call(() -> {
+            assertThatCode(() -> Files.writeString(out(), "rewritten")).doesNotThrowAnyException();
+            return 0;
+        });
+        run();
+        run();
+        Files.writeString(out(), "edited");
+        run();
+        Files.writeString(folder.resolve("last"), "number=damaged");
+        run();
+
+        assertThat(statements)
+                .map(each -> each.number() + " " + each.hasChangedFile())
+                .containsExactly("0 false", "1 false", "1 false", "1 true", "0 false");
+        assertThat(polls.subList(1, polls.size())).noneMatch(query -> query.contains("lost"));
+    }
+
+    @Test
+    void aProxyThatEndsEachWaitCausesNoBackoff() throws Exception {
+        proxyTimeout = Duration.ofSeconds(15);
+        isCut = true;
+        run();
+
+        assertThat(pauses).hasSizeGreaterThan(10).allMatch(pause -> pause.toSeconds() < 1);
     }
 }

@@ -2,6 +2,7 @@ package io.revtree.server.resource;
 
 import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.JsonPart;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.server.http.Answer;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
@@ -75,12 +76,23 @@ public final class AgentResource {
                 given.flag("wanted_only"));
         Duration wait = Objects.requireNonNullElse(given.duration("wait"), WAIT);
         given.refuseOthers();
+        AgentStatement statement = statement(call);
         if (wait.toSeconds() < 1 || wait.compareTo(WAIT_MAX) > 0) {
             throw HttpFault.badRequest("the parameter wait is from 1s to 5m");
         }
         // After a shared change, the waits of a fleet would otherwise keep ending together.
         Duration shortened = wait.minusMillis(ThreadLocalRandom.current().nextLong(wait.toMillis() / 5));
-        return (response, callback) -> new LateResponse(call, response, callback).await(request, shortened);
+        return (response, callback) -> new LateResponse(call, response, callback).await(request, statement, shortened);
+    }
+
+    private static AgentStatement statement(HttpCall call) {
+        String header = call.header(AgentStatement.HEADER);
+        try {
+            return header == null ? AgentStatement.NONE : AgentStatement.parse(header);
+        } catch (IllegalArgumentException e) {
+            throw HttpFault.badRequest("the header " + AgentStatement.HEADER
+                    + " is malformed; write number=NUMBER&commit=COMMIT, with these members of the last call");
+        }
     }
 
     Answer.Direct report(HttpCall call) {
@@ -137,7 +149,7 @@ public final class AgentResource {
             this.threads = call.request().getComponents().getExecutor();
         }
 
-        void await(CallRequest request, Duration wait) {
+        void await(CallRequest request, AgentStatement statement, Duration wait) {
             if (!places.tryAcquire()) {
                 throw new Refusal(
                         Refusal.Reason.BUSY,
@@ -149,6 +161,7 @@ public final class AgentResource {
             Runnable leave = agents.await(
                     call.permit(),
                     request,
+                    statement,
                     () -> call.caller().isLoggedIn() && !SilentClient.hasLeft(call.request()),
                     answer::complete);
             call.request().addFailureListener(fault -> leave.run());

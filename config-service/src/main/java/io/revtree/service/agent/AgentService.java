@@ -9,6 +9,7 @@ import io.revtree.LimitExceededException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.reconciler.internal.agent.AgentCall;
 import io.revtree.reconciler.internal.agent.AgentDispatcher;
 import io.revtree.reconciler.internal.agent.AgentReconcilers;
@@ -52,7 +53,11 @@ public final class AgentService implements AutoCloseable {
      * @return an action that ends the wait
      */
     public Runnable await(
-            Permit permit, CallRequest request, BooleanSupplier isPresent, Consumer<@Nullable Delivery> answer) {
+            Permit permit,
+            CallRequest request,
+            AgentStatement statement,
+            BooleanSupplier isPresent,
+            Consumer<@Nullable Delivery> answer) {
         AgentDispatcher reconciler = reconciler(permit, request.reconciler());
 
         DriveRights rights = rights(permit, request.reconciler(), reconciler);
@@ -73,6 +78,7 @@ public final class AgentService implements AutoCloseable {
                         permit.caller().name(),
                         WaitingAgent.isPattern(targets) ? rights.drives() : target -> true,
                         request.fallBack(),
+                        statement,
                         target -> isPresent.getAsBoolean()
                                 && current.get().drives().test(target),
                         call -> answer.accept(call == null ? null : new Delivery(reconciler, request, call, current))),

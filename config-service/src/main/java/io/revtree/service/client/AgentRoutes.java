@@ -2,6 +2,7 @@ package io.revtree.service.client;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.service.json.FaultReason;
 import io.revtree.service.request.CallRequest;
 import io.revtree.service.request.TimeText;
@@ -83,10 +84,11 @@ public final class AgentRoutes {
     }
 
     /** Asks for the next call. Completing the future ends the request. */
-    public CompletableFuture<Result> call(boolean isLost) {
+    public CompletableFuture<Result> call(boolean isLost, AgentStatement statement) {
         return start(
                 address,
                 post("call")
+                        .header(AgentStatement.HEADER, statement.header())
                         .with("path", agent.path())
                         .with("fall_back", agent.fallBack().isZero() ? null : TimeText.of(agent.fallBack()))
                         .flag("lost", isLost)
@@ -149,7 +151,7 @@ public final class AgentRoutes {
         }
         if (status == 200 && Refusals.type(http).startsWith("application/json")) {
             JsonObject call = parse(Connection.body(http));
-            if (Stream.of("path", "number", "wanted", "removed", "timeout", "rollback")
+            if (Stream.of("path", "number", "commit", "wanted", "removed", "timeout", "rollback")
                     .allMatch(call::has)) {
                 return new Result(status, call, "");
             }
@@ -168,7 +170,9 @@ public final class AgentRoutes {
             }
         }
         return Result.unanswered("a proxy or another program answers " + status + " at " + address.base()
-                + "; check the URL, and that the server runs");
+                + (status == 504
+                        ? "; give the proxy a time-out of 30s or more, and check that the server runs"
+                        : "; check the URL, and that the server runs"));
     }
 
     private static JsonObject parse(InputStream body) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.service.request.CallRequest;
 import io.revtree.store.StoreUrl;
 import java.io.OutputStream;
@@ -57,7 +58,8 @@ class AgentRoutesTest {
                     () -> "token",
                     new CallRequest("web", "/hosts/a", Duration.ofMinutes(2), false, false));
             for (int i = 0; i < 2; i++) {
-                assertThat(routes.call(false).join().fault()).isEmpty();
+                assertThat(routes.call(false, AgentStatement.NONE).join().fault())
+                        .isEmpty();
                 assertThat(routes.report(new JsonObject(), Duration.ofMinutes(1))
                                 .fault())
                         .isEmpty();

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,6 +24,8 @@ public final class Alarms {
     private static final int KEPT_MAX = 100;
     private static final int PATHS_MAX = 5;
     private static final String ORDER = "order";
+    private static final String DISPUTED = "disputed";
+    private static final long REMINDER_MICROS = TimeUnit.HOURS.toMicros(1);
 
     private final Records records;
     private final Header.Builder header;
@@ -42,6 +45,27 @@ public final class Alarms {
         alarms.raiseHalts();
         records.header().clearRaised().addAllRaised(alarms.lasting);
         return records;
+    }
+
+    /**
+     * Adds an alarm for newly disputed targets, and returns whether it did. A fleet returns in many transactions, so targets that join
+     * others get one alarm an hour.
+     */
+    public static boolean raiseDispute(Records records, Set<String> paths, String reason, long now) {
+        boolean isKnown = records.alarms()
+                        .all()
+                        .anyMatch(alarm ->
+                                alarm.getCondition().equals(DISPUTED) && now - alarm.getTime() < REMINDER_MICROS)
+                && records.pending().anyMatch(row -> row.isDisputed() && !paths.contains(row.path()));
+        if (!isKnown) {
+            Alarms alarms = new Alarms(records, () -> now);
+            alarms.note(
+                    DISPUTED,
+                    () -> alarms.causedBy(TargetState::isDisputed)
+                            .setIsBrake(true)
+                            .setReason(reason));
+        }
+        return !isKnown;
     }
 
     private void raiseBrake() {

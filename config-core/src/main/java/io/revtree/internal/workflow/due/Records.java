@@ -304,6 +304,9 @@ public final class Records {
             planner.restart();
             planner.endHalts();
         }
+        if (hasAgents()) {
+            pending().filter(TargetState::isRunning).forEach(row -> sightings.unrecorded(row.path(), header.getCall()));
+        }
         Stream.concat(pending().map(TargetState::path), results().map(Records::path))
                 .forEach(path -> put(state(path).after(new TargetEvent.Copied(now))));
     }
@@ -337,6 +340,7 @@ public final class Records {
             sightings.remove(path);
         } else if (hasAgents() && !hasResult && !sightings.has(path)) {
             sightings.miss(path);
+            sightings.unrecorded(path, header.getCall()); // the path may have been a target before
         }
         noteEdited(path);
         if (old != null && old.isInvolved()) {

@@ -37,14 +37,20 @@ public final class AgentEdit {
     private final Records records;
     private final HeadComparison comparison;
     private final AgentSettings settings;
+    private final StatementEdit statements;
     private final long now;
 
-    AgentEdit(LedgerEdit edit, HeadComparison comparison, long now) {
+    AgentEdit(LedgerEdit edit, HeadComparison comparison, StatementCheck check, long now) {
         this.edit = edit;
         this.records = edit.records();
         this.comparison = comparison;
         this.settings = AgentSettings.of(records.header().getAgents());
+        this.statements = new StatementEdit(edit, check, now);
         this.now = now;
+    }
+
+    public StatementEdit statements() {
+        return statements;
     }
 
     public AgentSettings settings() {
@@ -126,16 +132,34 @@ public final class AgentEdit {
         } else {
             if (isOpen) {
                 records.put(edit.withoutLostCall(row));
+                records.sightings().unrecorded(path, number);
             } else if (ending != CallEnding.UNREPORTED) {
                 doubt(path);
             }
             return false;
         }
+        name(path, number, call, stored);
+        return true;
+    }
+
+    /** Keeps the name of a call that has ended, by which its agent's next request is checked. */
+    private void name(String path, long number, @Nullable Assignment call, Ending ending) {
         Result result = records.result(path);
         if (result != null) {
-            records.replaceResult(result.toBuilder().setNumber(number).setEnding(stored));
+            records.replaceResult(result.toBuilder()
+                    .setNumber(number)
+                    .setEnding(ending)
+                    .setCommit(
+                            call == null
+                                    ? result.getCommit()
+                                    : StatementCheck.shortened(call.commit().toString())));
+        } else if (records.pending(path) != null) { // the node has returned during its removal
+            records.sightings().unrecorded(path, number);
         }
-        return true;
+        long retried = records.sightings().row(path).getRetried();
+        if (retried != 0 && number > retried && ending != Ending.UNREPORTED) {
+            records.sightings().retried(path, 0);
+        }
     }
 
     /** Turns the recorded end of a target's last call into a permanent failure. */
@@ -163,6 +187,9 @@ public final class AgentEdit {
 
     /** Notes that a device may have any state. A backoff, a permanent failure, a hold and a closed window stay in force. */
     private void doubt(String path) {
+        if (records.state(path).isDrifted()) {
+            records.put(records.state(path).after(new TargetEvent.Observed(null)));
+        }
         TargetState row = records.pending(path);
         if (row == null && records.result(path) == null) {
             return;

@@ -18,6 +18,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.due.Alarms;
 import io.revtree.internal.workflow.due.CommitState;
@@ -152,7 +153,8 @@ public final class Ledger {
         policy = Objects.requireNonNullElse(given, policy);
         Records stored = side.read();
         long number = stored == null ? 0 : stored.header().getLease();
-        if (lease().read() == null) {
+        boolean hadLease = lease().read() != null;
+        if (!hadLease) {
             if (stored != null) {
                 commit(records -> {
                     // The number tells whether another process has done this meanwhile.
@@ -173,6 +175,7 @@ public final class Ledger {
                 records.header()
                         .setPattern(subject.pattern())
                         .setBranch(branch())
+                        .setHasPredecessor(agents != null && hadLease)
                         .setCollected(repository.now());
             } else {
                 subject.checkIsOf(name, records);
@@ -277,6 +280,12 @@ public final class Ledger {
         return stored != null && subject.equals(LedgerSubject.of(stored))
                 ? AgentSettings.of(stored.header().getAgents())
                 : null;
+    }
+
+    /** Compares the statement of an agent with the records of an agenda; returns null if these need no edit. */
+    public StatementCheck.@Nullable Finding check(
+            Agenda agenda, String path, AgentStatement statement, boolean hasTwin) {
+        return new StatementCheck(repository, agenda.records()).of(path, statement, hasTwin);
     }
 
     /** Returns the input of an agent's call once more, without its reads; null if the call is not open, or its commit is gone. */

@@ -420,7 +420,7 @@ public final class LedgerEdit {
 
     /** Returns the steps for a reconciler that the servers run. */
     public AgentEdit agents() {
-        return new AgentEdit(this, comparison, now);
+        return new AgentEdit(this, comparison, new StatementCheck(ledger.repository(), records), now);
     }
 
     Optional<Carriers> carriers() {

@@ -92,7 +92,7 @@ final class Loads {
     Load of(TargetState row, @Nullable Carrier old, String unit, boolean expectsAnew) {
         Inputs stored = inputs(old);
         boolean isTouched = old != null && old.isTouched();
-        if (!isTouched && (row.isApplied() || row.isDrifted() || isRepeated(row))) {
+        if (!isTouched && (row.isApplied() || row.isDrifted() || row.isDisputed() || isRepeated(row))) {
             unexpect(row.path(), stored);
             return NONE;
         }

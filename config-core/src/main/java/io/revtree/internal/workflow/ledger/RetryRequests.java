@@ -67,7 +67,12 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
         targets.stream()
                 .filter(path ->
                         edit.records().pending(path) != null || edit.records().result(path) != null)
-                .forEach(edit::makeDue);
+                .forEach(path -> {
+                    if (edit.records().hasAgents()) {
+                        edit.agents().statements().overrule(path);
+                    }
+                    edit.makeDue(path);
+                });
     }
 
     long giveUp(String path) {

@@ -62,7 +62,7 @@ final class FailureReport {
         records.pending().filter(row -> visible.has(row.path())).forEach(row -> {
             String error = errorOf.apply(row);
             if (error != null) {
-                add(row.isDrifted() ? Kind.DRIFT : Kind.CALL, row.path(), error, row.since());
+                add(row.isDrifted() || row.isDisputed() ? Kind.DRIFT : Kind.CALL, row.path(), error, row.since());
             } else if (holdsRemovals && row.countsAsRemoval()) {
                 add(Kind.REMOVAL, row.path(), "", row.since());
             }

@@ -166,16 +166,19 @@ public final class LedgerReport {
                             : sums.due.stream().filter(records::isAbsent).count());
             shown = more;
         }
+        // Commits wait for a disputed target, but it shows as drifted.
+        List<TargetState> due =
+                sums.due.stream().filter(row -> !row.isDisputed()).toList();
         return new ReconcilerStatus(
                 name,
                 records.header().getPattern(),
                 records.header().getBranch(),
                 head == null ? null : new CommitId(head.commit().id()),
                 sums.targets,
-                sums.due.size(),
-                sums.due.stream().filter(TargetState::hasError).count(),
-                sums.drifted,
-                sums.due.stream()
+                due.size(),
+                due.stream().filter(TargetState::hasError).count(),
+                sums.drifted + sums.due.size() - due.size(),
+                due.stream()
                         .map(TargetState::sinceTime)
                         .min(Long::compare)
                         .map(CommitObject::instant)
@@ -415,7 +418,7 @@ public final class LedgerReport {
             return hasInstance ? State.RUNNING : State.DUE;
         }
         if (row.waits()) {
-            return row.isDrifted() ? State.DRIFTED : State.FAILED;
+            return row.isDrifted() || row.isDisputed() ? State.DRIFTED : State.FAILED;
         }
         return row.call() instanceof CallState.BackingOff && !row.trouble().isAbsence() ? State.RETRYING : State.DUE;
     }

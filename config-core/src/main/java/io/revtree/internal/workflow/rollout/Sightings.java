@@ -95,6 +95,23 @@ public final class Sightings {
         put(path, row(path).toBuilder().setIsSummoned(true));
     }
 
+    /** Notes that the calls of a target up to a number may have left no result. */
+    public void unrecorded(String path, long number) {
+        put(path, row(path).toBuilder().setUnrecorded(number));
+    }
+
+    /** Notes the highest number of a call at a retry; 0 once that retry is done. */
+    public void retried(String path, long number) {
+        put(path, row(path).toBuilder().setRetried(number));
+    }
+
+    /** Notes whether the agent that fetches a call will remember it. */
+    public void fetched(String path, boolean isLasting) {
+        if (row(path).getIsLasting() != isLasting) {
+            put(path, row(path).toBuilder().setIsLasting(isLasting));
+        }
+    }
+
     public void remove(String path) {
         rows.putUnchecked(TargetKeys.key(path), null);
     }
@@ -109,7 +126,8 @@ public final class Sightings {
         }
     }
 
-    private Sighting row(String path) {
+    /** Returns the row of a target, or an empty one. */
+    public Sighting row(String path) {
         return Objects.requireNonNullElse(rows.get(TargetKeys.key(path)), Sighting.getDefaultInstance());
     }
 

@@ -41,6 +41,9 @@ public sealed interface CallState {
     /** The device differs from the applied state, and the target waits in the same way. */
     record Drifted() implements CallState {}
 
+    /** The device has had a call that the records do not know, so the tree may be the outdated side. Only an operator ends the wait. */
+    record Disputed() implements CallState {}
+
     /** The commit and the options with which an agent got its call, also a removal, so that any server can record the report. */
     record Fetched(ByteString commit, long birth, List<String> reads, boolean readsReferences, boolean isSealed) {}
 }

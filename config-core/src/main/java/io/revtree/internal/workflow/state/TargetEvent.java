@@ -114,6 +114,12 @@ public sealed interface TargetEvent {
     /** An observation has found a difference, or none. */
     record Observed(@Nullable String drift) implements OfCall {}
 
+    /** An agent has named a call that the records do not know. */
+    record Contradicted(String error) implements OfCall {}
+
+    /** An operator has decided that the tree is right. */
+    record Overruled() implements OfCall {}
+
     /** The node of this path's device is at another path now, or at none if that is empty. */
     record MovedTo(String destination) implements OfMove {}
 

@@ -102,9 +102,13 @@ public record TargetState(
         return call instanceof CallState.Drifted;
     }
 
+    public boolean isDisputed() {
+        return call instanceof CallState.Disputed;
+    }
+
     /** Returns whether only a change or a retry leads to a call. */
     public boolean waits() {
-        return call instanceof CallState.Refused || isDrifted();
+        return call instanceof CallState.Refused || isDrifted() || isDisputed();
     }
 
     public boolean isRemoved() {

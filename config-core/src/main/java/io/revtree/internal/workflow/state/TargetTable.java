@@ -154,6 +154,8 @@ public final class TargetTable {
                                     by.getCommit(), by.getBirth(), by.getReadList(), by.getRefs(), by.getSealed())
                             : null,
                     open.getAgain());
+        } else if (row.getWaits() && row.getDrifted() && row.getDisputed()) {
+            return new CallState.Disputed();
         } else if (row.getWaits()) {
             return row.getDrifted() ? new CallState.Drifted() : new CallState.Refused();
         }
@@ -166,7 +168,8 @@ public final class TargetTable {
         Pending.Builder row = Pending.newBuilder()
                 .setPath(TargetKeys.longPath(state.path()))
                 .setWaits(state.waits())
-                .setDrifted(state.isDrifted())
+                .setDrifted(state.isDrifted() || state.isDisputed())
+                .setDisputed(state.isDisputed())
                 .setNextTry(state.call() instanceof CallState.BackingOff pause ? pause.until() : 0)
                 .setVacates(state.move().vacates())
                 .setMovedTo(state.move().to())

@@ -214,6 +214,13 @@ public final class Transitions {
             call = observed.drift() == null ? new Applied() : new Drifted();
             error = Objects.requireNonNullElse(observed.drift(), "");
             isUncertain = observed.drift() != null;
+        } else if (event instanceof TargetEvent.Contradicted by && !old.isRunning()) {
+            forgetCalls();
+            call = new CallState.Disputed();
+            error = by.error();
+            isUncertain = true;
+        } else if (event instanceof TargetEvent.Overruled && old.isDisputed()) {
+            forgetCalls();
         } else {
             throw new IllegalStateException(
                     old.path() + " is " + call.getClass().getSimpleName() + ", which excludes "
@@ -345,7 +352,7 @@ public final class Transitions {
     }
 
     private void dueUnlessRunning() {
-        if (!old.isRunning()) {
+        if (!old.isRunning() && !old.isDisputed()) {
             dueAtOnce();
         }
     }

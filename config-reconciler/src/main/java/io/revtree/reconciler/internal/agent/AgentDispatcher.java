@@ -14,6 +14,7 @@ import io.revtree.internal.workflow.ledger.AgentEdit;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.engine.Dispatcher;
 import io.revtree.reconciler.internal.engine.Engine;
 import io.revtree.reconciler.internal.engine.ProgramExit;
@@ -31,6 +32,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One reconciler at one server, whose calls agents fetch and report. Every server begins the calls of the agents that wait there, and takes
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AgentDispatcher implements Dispatcher {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     /** An edit for the next transaction, and its result after the commit. */
@@ -47,6 +51,7 @@ public final class AgentDispatcher implements Dispatcher {
     private final WaitingRoom room = new WaitingRoom();
     private final AgentSchedule schedule;
     private final Attendance attendance;
+    private final Statements statements;
     private final Engine engine;
     private final Queue<Outcome> arrived = new LinkedBlockingQueue<>();
     private volatile AgentSettings settings;
@@ -57,6 +62,7 @@ public final class AgentDispatcher implements Dispatcher {
         this.settings = settings;
         this.schedule = new AgentSchedule(room, ledger.clock(), settings.limits());
         this.attendance = new Attendance(room, ledger.clock());
+        this.statements = new Statements(ledger, room);
         this.engine = new Engine(root, ledger, this, "", null);
     }
 
@@ -106,8 +112,10 @@ public final class AgentDispatcher implements Dispatcher {
                         return true;
                     });
         }
+        boolean hasTwin = attendance.hasTwin(agent);
         boolean isSought = attendance.asked(agent);
-        if (room.enter(agent) || isSought) {
+        boolean hasCall = room.enter(agent);
+        if (statements.asked(agent, hasTwin) || hasCall || isSought) {
             engine.wake();
         }
         if (isClosed) {
@@ -191,6 +199,7 @@ public final class AgentDispatcher implements Dispatcher {
         List<Consumer<AgentEdit>> sightings;
         try {
             sightings = attendance.takeEdits(tenure != 0);
+            sightings.addAll(statements.takeEdits());
             schedule.passTime().forEach((path, call) -> timeOuts.add(timeOut(path, call)));
         } catch (RuntimeException e) {
             takeArrived().forEach(outcome -> outcome.result.completeExceptionally(e));
@@ -218,11 +227,12 @@ public final class AgentDispatcher implements Dispatcher {
         settings = agenda.agentSettings();
         schedule.update(agenda);
         attendance.update(agenda);
+        statements.update(agenda);
     }
 
     @Override
     public long nanosToNext() {
-        return Math.min(schedule.nanosToNext(), attendance.nanosToNext());
+        return statements.hasEdits() ? 0 : Math.min(schedule.nanosToNext(), attendance.nanosToNext());
     }
 
     @Override
@@ -248,6 +258,8 @@ public final class AgentDispatcher implements Dispatcher {
         private final Map<String, WaitingAgent> agents;
         private List<Boolean> results = List.of();
         private List<AgentCall> begun = List.of();
+        private List<String> unchecked = List.of();
+        private @Nullable String alarm;
 
         AgentBatch(List<Consumer<AgentEdit>> sightings, List<Outcome> outcomes, Map<String, WaitingAgent> agents) {
             this.sightings = sightings;
@@ -264,22 +276,38 @@ public final class AgentDispatcher implements Dispatcher {
         public void recordOutcomes(LedgerEdit edit) {
             AgentEdit steps = edit.agents();
             sightings.forEach(sighting -> sighting.accept(steps));
+            alarm = steps.statements().raiseAlarm();
             results = outcomes.stream().map(outcome -> outcome.edit.test(steps)).toList();
         }
 
         @Override
         public void beginCalls(LedgerEdit edit, boolean holdsLease) {
-            begun =
-                    edit
-                            .agents()
-                            .begin(agents.keySet(), path -> Objects.requireNonNull(agents.get(path)).fallBack)
-                            .stream()
-                            .map(AgentCall::new)
-                            .toList();
+            AgentEdit steps = edit.agents();
+            Map<String, WaitingAgent> checked = new LinkedHashMap<>(agents);
+            checked.values().removeIf(agent -> {
+                String stated = agent.statedTarget();
+                return stated != null && !steps.statements().isRecorded(stated, agent.statement);
+            });
+            unchecked = agents.keySet().stream()
+                    .filter(path -> !checked.containsKey(path))
+                    .toList();
+            begun = steps.begin(checked.keySet(), path -> agent(path).fallBack).stream()
+                    .map(AgentCall::new)
+                    .toList();
+            begun.forEach(call -> steps.statements().fetched(call.path(), agent(call.path()).statement));
+        }
+
+        private WaitingAgent agent(String path) {
+            return Objects.requireNonNull(agents.get(path));
         }
 
         @Override
         public void committed() {
+            if (alarm != null) {
+                LOG.warn("Reconciler {}: {}", ledger.name(), alarm);
+            }
+            // The statement of a long wait may be out of date, so only that of a new request counts.
+            unchecked.forEach(path -> room.leave(agent(path)));
             begun.forEach(call ->
                     Objects.requireNonNull(agents.remove(call.path())).answer.accept(call));
             agents.values().forEach(room::enter);

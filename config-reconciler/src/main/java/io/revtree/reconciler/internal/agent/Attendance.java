@@ -2,6 +2,7 @@ package io.revtree.reconciler.internal.agent;
 
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.internal.workflow.call.Sought;
 import io.revtree.internal.workflow.ledger.Agenda;
 import io.revtree.internal.workflow.ledger.AgentEdit;
@@ -31,8 +32,13 @@ final class Attendance {
     /** An agent that waits for longer counts as one that asks at this interval. */
     private static final Duration USUAL_WAIT = Duration.ofSeconds(25);
 
-    /** The last request of one caller for a target or a pattern. */
-    private record Visit(WaitingAgent agent, Instant time) {}
+    /**
+     * The last request of one caller for a target or a pattern.
+     *
+     * @param displaced the statement of the request before it, if another process has made that one
+     */
+    private record Visit(
+            WaitingAgent agent, Instant time, @Nullable AgentStatement displaced) {}
 
     private record Sign(Instant time, boolean isNew) {}
 
@@ -53,9 +59,29 @@ final class Attendance {
         this.clock = clock;
     }
 
+    /**
+     * Returns whether a request that is not noted yet proves two agents for its target: its process has asked before and after another
+     * one. A restart looks the same until the first process asks again, since a dead host leaves its connection open.
+     */
+    synchronized boolean hasTwin(WaitingAgent agent) {
+        Visit other = ofOtherProcess(agent);
+        return other != null && agent.statement.equals(other.displaced);
+    }
+
+    private @Nullable Visit ofOtherProcess(WaitingAgent agent) {
+        Visit last = singles.get(agent.targets.toString());
+        String process = agent.statement.process();
+        String earlier = last == null ? "" : last.agent.statement.process();
+        return process.isEmpty() || earlier.isEmpty() || process.equals(earlier) ? null : last;
+    }
+
     /** Notes a request for a call, and returns whether it has to be recorded at once. */
     synchronized boolean asked(WaitingAgent agent) {
-        Visit visit = new Visit(agent, clock.instant());
+        Visit other = ofOtherProcess(agent);
+        if (other != null && !hasTwin(agent)) {
+            room.leave(other.agent); // a living agent asks again
+        }
+        Visit visit = new Visit(agent, clock.instant(), other == null ? null : other.agent.statement);
         String targets = agent.targets.toString();
         if (WaitingAgent.isPattern(agent.targets)) {
             patterns.put(List.of(targets, agent.caller), visit);
@@ -135,11 +161,7 @@ final class Attendance {
             });
             for (Visit visit : patterns.values()) {
                 Instant time = lastSeen(visit);
-                edits.add(edit -> edit
-                        .targetsAt(WaitingAgent.beginning(visit.agent.targets).toString())
-                        .stream()
-                        .filter(visit.agent::takes)
-                        .forEach(path -> edit.seen(path, time, false)));
+                edits.add(edit -> visit.agent.targetsIn(edit).forEach(path -> edit.seen(path, time, false)));
             }
         }
         return edits;

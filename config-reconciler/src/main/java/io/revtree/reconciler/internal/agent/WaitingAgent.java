@@ -1,6 +1,9 @@
 package io.revtree.reconciler.internal.agent;
 
 import io.revtree.ConfigPath;
+import io.revtree.InvalidPathException;
+import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.ledger.AgentEdit;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
@@ -17,6 +20,7 @@ public final class WaitingAgent {
     final ConfigPath targets;
     final String caller;
     final Duration fallBack;
+    final AgentStatement statement;
 
     final Consumer<@Nullable AgentCall> answer;
 
@@ -42,12 +46,14 @@ public final class WaitingAgent {
             String caller,
             Predicate<String> mayDrive,
             Duration fallBack,
+            AgentStatement statement,
             Predicate<String> isPresent,
             Consumer<@Nullable AgentCall> answer) {
         this.targets = targets;
         this.caller = caller;
         this.mayDrive = mayDrive;
         this.fallBack = fallBack;
+        this.statement = statement;
         this.isPresent = isPresent;
         this.answer = answer;
         this.prefix = beginning(targets).isRoot() ? "" : beginning(targets).toString();
@@ -60,6 +66,28 @@ public final class WaitingAgent {
 
     public static boolean isPattern(ConfigPath targets) {
         return targets.segments().contains("*");
+    }
+
+    /** Returns the target of the statement; null if there is none, or if the agent may no longer drive it. */
+    @Nullable
+    String statedTarget() {
+        if (statement.path().isEmpty()) {
+            return isPattern(targets) || statement.equals(AgentStatement.NONE) ? null : targets.toString();
+        }
+        try {
+            return ConfigPath.parse(statement.path()).segments().size()
+                                    == targets.segments().size()
+                            && takes(statement.path())
+                    ? statement.path()
+                    : null;
+        } catch (InvalidPathException e) {
+            return null;
+        }
+    }
+
+    /** Returns the recorded targets that the agent takes. */
+    Stream<String> targetsIn(AgentEdit edit) {
+        return edit.targetsAt(beginning(targets).toString()).stream().filter(this::takes);
     }
 
     boolean isPresentFor(String target) {

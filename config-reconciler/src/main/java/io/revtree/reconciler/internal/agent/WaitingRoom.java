@@ -60,7 +60,8 @@ final class WaitingRoom {
         byPrefix.values().stream().flatMap(Set::stream).toList().forEach(this::leave);
     }
 
-    private boolean remove(WaitingAgent agent) {
+    /** Takes an agent out without an answer, and returns whether it was waiting. */
+    synchronized boolean remove(WaitingAgent agent) {
         lanes.forEach(lane -> lane.candidates.remove(agent));
         Set<WaitingAgent> peers = byPrefix.get(agent.prefix);
         boolean wasWaiting = peers != null && peers.remove(agent);

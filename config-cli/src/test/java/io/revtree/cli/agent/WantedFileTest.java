@@ -1,0 +1,118 @@
+package io.revtree.cli.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import io.revtree.reconciler.internal.engine.ProgramExit;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that the reader of an agent's file finds the state under the given name, and may open it. */
+@DisabledOnOs(OS.WINDOWS)
+class WantedFileTest {
+    private static final LocalDriver.Runner SUCCESS = (input, timeout) -> new ProgramExit(0, "");
+
+    @TempDir
+    private Path folder;
+
+    private static ProgramExit apply(WantedFile file, int wanted, LocalDriver.Runner program)
+            throws InterruptedException {
+        return new LocalDriver(file, program)
+                .apply(
+                        JsonParser.parseString("{removed: false, timeout: 30, wanted: " + wanted + "}")
+                                .getAsJsonObject(),
+                        false)
+                .exit();
+    }
+
+    private Path deploy(String release) throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve(release)).resolve("a.json"), "shipped");
+        Files.deleteIfExists(folder.resolve("current"));
+        return Files.createSymbolicLink(folder.resolve("current"), Path.of(release))
+                .resolve("a.json");
+    }
+
+    @Test
+    void aSwitchedLinkIsNoticedAndFollowed() throws Exception {
+        Path name = deploy("r1");
+        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
+            apply(file, 1, SUCCESS);
+            String written = file.digest();
+            deploy("r2");
+            assertThat(file.digest()).isNotEqualTo(written);
+            apply(file, 2, SUCCESS);
+            assertThat(name).hasContent("2");
+            assertThat(folder.resolve("r1/a.json")).hasContent("1");
+
+            assertThat(apply(
+                                    file,
+                                    3,
+                                    (input, timeout) ->
+                                            new ProgramExit(0, deploy("r3").toString()))
+                            .output())
+                    .contains("switched during the call");
+        }
+    }
+
+    @Test
+    void linksToAMissingFileStayAlsoAfterAFailure() throws Exception {
+        Files.createSymbolicLink(Files.createDirectory(folder.resolve("data")).resolve("b.json"), Path.of("c.json"));
+        Path name = Files.createSymbolicLink(folder.resolve("a.json"), Path.of("data/b.json"));
+        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
+            apply(file, 1, (input, timeout) -> new ProgramExit(1, ""));
+            apply(file, 2, SUCCESS);
+        }
+
+        assertThat(name).isSymbolicLink();
+        assertThat(folder.resolve("data/c.json")).hasContent("2");
+    }
+
+    @Test
+    void ownerAndGroupStayAndTheModeIsSet() throws Exception {
+        Path name = Files.writeString(folder.resolve("a.json"), "old");
+        if (Files.getAttribute(name, "unix:uid").equals(0)) { // only root can give a file away
+            Files.setAttribute(name, "unix:uid", 33);
+            Files.setAttribute(name, "unix:gid", 34);
+        }
+        Map<String, Object> owners = Files.readAttributes(name, "unix:uid,gid");
+        try (WantedFile file =
+                new WantedFile(name, new FileMode.Octal().convert("0640").permissions())) {
+            apply(file, 1, SUCCESS);
+            apply(file, 2, (input, timeout) -> new ProgramExit(1, ""));
+        }
+
+        assertThat(name).hasContent("1");
+        assertThat(Files.readAttributes(name, "unix:uid,gid")).isEqualTo(owners);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(name)))
+                .isEqualTo("rw-r-----");
+    }
+
+    @Test
+    void aRefusedRenameNamesMountsAndLeavesNoFiles() throws Exception {
+        Path name = folder.resolve("a.json");
+        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
+            file.backUp();
+            Files.createDirectory(name); // refuses it as a mount does, which would need privileges
+            assertThatThrownBy(() -> file.write(new JsonPrimitive(1)))
+                    .hasMessageContaining("mount the folder instead of the file");
+        }
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("a.json", ".a.json.revtree-lock");
+    }
+
+    @Test
+    void aFaultHasItsReason() {
+        assertThat(DurableFiles.describe(new AccessDeniedException("/home/.local")))
+                .isEqualTo("cannot use /home/.local (permission denied)");
+    }
+}

@@ -1,0 +1,88 @@
+package io.revtree.reconciler.internal.agent;
+
+import io.revtree.ConfigException;
+import io.revtree.internal.workflow.ledger.Agenda;
+import io.revtree.internal.workflow.ledger.AgentEdit;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.StatementCheck;
+import io.revtree.store.StoreException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements of the agents that wait at one server. Each is compared with the server's mirror of the records, so only a difference
+ * costs a transaction. A statement that is dropped here comes again with the agent's next request. Thread-safe.
+ */
+final class Statements {
+    private record Suspect(WaitingAgent agent, String path, boolean hasTwin) {}
+
+    private final Ledger ledger;
+    private final WaitingRoom room;
+    private final Queue<Suspect> suspects = new LinkedBlockingQueue<>();
+    private volatile @Nullable Agenda known;
+
+    Statements(Ledger ledger, WaitingRoom room) {
+        this.ledger = ledger;
+        this.room = room;
+    }
+
+    void update(Agenda agenda) {
+        known = agenda;
+    }
+
+    /** Notes the request of an agent that is in the room, and returns whether it may need a transaction. */
+    boolean asked(WaitingAgent agent, boolean hasTwin) {
+        String path = agent.statedTarget();
+        if (path == null) {
+            return false;
+        }
+        Agenda mirror = known;
+        Suspect suspect = new Suspect(agent, path, hasTwin);
+        return (mirror == null || find(mirror, suspect) != null) && suspects.add(suspect);
+    }
+
+    boolean hasEdits() {
+        return known != null && !suspects.isEmpty();
+    }
+
+    /** Returns the edits for the next transaction. */
+    List<Consumer<AgentEdit>> takeEdits() {
+        Agenda mirror = known;
+        List<Consumer<AgentEdit>> edits = new ArrayList<>();
+        for (int left = suspects.size(); mirror != null && left > 0; left--) {
+            Suspect next = suspects.remove();
+            StatementCheck.Finding finding = find(mirror, next);
+            if (finding != null && isWaiting(next.agent, next.path)) {
+                edits.add(edit -> edit.statements().record(finding, () -> next.agent.targetsIn(edit)));
+            }
+        }
+        return edits;
+    }
+
+    /** A mirror that cannot be read must not fail the round that replaces it. */
+    private StatementCheck.@Nullable Finding find(Agenda mirror, Suspect suspect) {
+        try {
+            return ledger.check(mirror, suspect.path, suspect.agent.statement, suspect.hasTwin);
+        } catch (ConfigException | StoreException e) {
+            return null;
+        }
+    }
+
+    /** An agent that has left may have got a newer call elsewhere. Its request must not end while its connection is tested. */
+    private boolean isWaiting(WaitingAgent agent, String path) {
+        if (!room.remove(agent)) {
+            return false;
+        }
+        boolean isPresent = agent.isPresentFor(path);
+        if (isPresent) {
+            room.enter(agent);
+        } else {
+            agent.answer.accept(null);
+        }
+        return isPresent;
+    }
+}
