@@ -68,7 +68,10 @@ record AlarmEvents(ConfigRoot root, EventRecords records, EventKind kind) implem
         if (alarm.getIsBrake() != (kind == EventKind.BRAKE)) {
             return null;
         }
-        String heading = "Reconciler " + name + (alarm.getIsBrake() ? " paused" : " halted");
+        String heading = "Reconciler " + name
+                + (alarm.getCondition().equals("disputed")
+                        ? " holds targets"
+                        : alarm.getIsBrake() ? " paused" : " halted");
         return new Notification(kind.word(), Notification.time(alarm.getTime()), heading, "/reconcilers?name=" + name)
                 .with("reconciler", name)
                 .with("branch", alarm.getBranch())

@@ -31,6 +31,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The same for a reconciler that the servers run for agents. */
     public static final String AGENTS = "agents";
 
+    /** The same while a target is held for its agent's unknown call, since release 0.4 would call it at the next commit. */
+    public static final String DISPUTES = "disputes";
+
     /** The same for a reconciler that knows its devices by a field, which release 0.4 would wipe. */
     public static final String IDENTITY = "identity";
 
@@ -66,7 +69,8 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** Returns the body with the features that follow from its types. */
     SchemaBody ofTypes() {
         return requiring(required.stream()
-                .filter(feature -> !List.of(ROLLOUTS, WAVES, AGENTS, IDENTITY).contains(feature))
+                .filter(feature ->
+                        !List.of(ROLLOUTS, WAVES, AGENTS, DISPUTES, IDENTITY).contains(feature))
                 .toList());
     }
 

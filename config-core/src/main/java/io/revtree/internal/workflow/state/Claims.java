@@ -6,8 +6,9 @@ import io.revtree.ledger.LedgerProtos.ClaimRow;
 import io.revtree.ledger.LedgerProtos.Header;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -74,7 +75,12 @@ public final class Claims {
     /** Returns the targets with a claim, by path. */
     public Stream<String> targets(Role role, String device) {
         String claim = role.of(device);
-        return Stream.iterate(rows.first(claim, claim), Objects::nonNull, row -> rows.first(claim, row.getKey()))
+        Function<String, Optional<ClaimRow>> next = after -> Optional.ofNullable(rows.first(claim, after));
+        return Stream.iterate(
+                        next.apply(claim),
+                        Optional::isPresent,
+                        row -> row.map(ClaimRow::getKey).flatMap(next))
+                .map(Optional::orElseThrow)
                 .map(row -> TargetKeys.path(row.getKey().substring(claim.length()), row.getPath()));
     }
 

@@ -80,6 +80,7 @@ public final class TargetTable {
     private void count(TargetState state, int sign) {
         header.setFailures(header.getFailures() + (state.countsAsFailure() ? sign : 0))
                 .setRemovals(header.getRemovals() + (state.countsAsRemoval() ? sign : 0))
+                .setDisputed(header.getDisputed() + (state.isDisputed() ? sign : 0))
                 .setUrgent(header.getUrgent() + (state.isUrgent() ? sign : 0))
                 .setFetched(header.getFetched()
                         + (state.call() instanceof CallState.Running open && open.fetched() != null ? sign : 0));
@@ -154,6 +155,8 @@ public final class TargetTable {
                                     by.getCommit(), by.getBirth(), by.getReadList(), by.getRefs(), by.getSealed())
                             : null,
                     open.getAgain());
+        } else if (row.getWaits() && row.getDrifted() && row.getDisputed()) {
+            return new CallState.Disputed();
         } else if (row.getWaits()) {
             return row.getDrifted() ? new CallState.Drifted() : new CallState.Refused();
         }
@@ -166,7 +169,8 @@ public final class TargetTable {
         Pending.Builder row = Pending.newBuilder()
                 .setPath(TargetKeys.longPath(state.path()))
                 .setWaits(state.waits())
-                .setDrifted(state.isDrifted())
+                .setDrifted(state.isDrifted() || state.isDisputed())
+                .setDisputed(state.isDisputed())
                 .setNextTry(state.call() instanceof CallState.BackingOff pause ? pause.until() : 0)
                 .setVacates(state.move().vacates())
                 .setMovedTo(state.move().to())
