@@ -73,6 +73,7 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.due",
             "io.revtree.internal.workflow.device",
             "io.revtree.internal.workflow.report",
+            "io.revtree.internal.workflow.carrier",
             "io.revtree.internal.workflow.ledger",
             "io.revtree.internal.workflow.apply",
             "io.revtree.internal.workflow.deadline",

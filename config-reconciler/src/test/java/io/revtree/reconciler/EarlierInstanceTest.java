@@ -10,6 +10,9 @@ import io.revtree.EarlierLibrary;
 import io.revtree.Retention;
 import io.revtree.Rounds;
 import io.revtree.campus.Switch;
+import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.ledger.StatementCheck;
 import io.revtree.status.Deadline;
 import io.revtree.status.Rollout;
 import java.lang.reflect.Proxy;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +75,28 @@ class EarlierInstanceTest extends Campuses {
 
         assertThatThrownBy(() -> start(earlier, old, new AtomicInteger())).hasMessageContaining("requires identity");
         assertThat(root.verify().faults()).isEmpty();
+    }
+
+    @Test
+    void itCannotEndTheHoldOfAnUnknownCall() throws Exception {
+        ConfigRoot root = create(1);
+        push(root).registerForAgents(List.of(), false);
+        var foreign = new AgentStatement(Long.MAX_VALUE, "0".repeat(64), "", "", false, false);
+        Objects.requireNonNull(((Ledgers) root.reconcilers()).forAgents("push"))
+                .edit(
+                        false,
+                        edit -> edit.agents()
+                                .statements()
+                                .record(
+                                        new StatementCheck.Finding(path("s0"), foreign, false, 0),
+                                        () -> Stream.of(path("s0"))));
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        Object old =
+                earlier.call(closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store)), "reconcilers");
+
+        assertThatThrownBy(() -> earlier.call(old, "retryAll", "push")).hasMessageContaining("disputes");
+        assertThat(root.reconcilers().retryAll("push")).isEqualTo(1);
+        assertThat(earlier.call(old, "retry", "push", "/")).isEqualTo(1L);
     }
 
     @Test

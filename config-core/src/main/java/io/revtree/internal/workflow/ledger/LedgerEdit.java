@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.ledger;
 import com.google.protobuf.ByteString;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.carrier.Carriers;
 import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.device.Identities;
 import io.revtree.internal.workflow.due.CommitState;

@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.ledger;
 
+import io.revtree.internal.workflow.carrier.Carriers;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.plan.Board;
 import io.revtree.internal.workflow.plan.Carrier;

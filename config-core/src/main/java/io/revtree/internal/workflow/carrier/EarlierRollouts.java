@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.carrier;
 
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.plan.Batch;

@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.carrier;
 
 import com.google.protobuf.ByteString;
 import io.revtree.CorruptObjectException;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tests by which a deadline's rollback is told from a change that no device has tried. Not thread-safe. */
-final class Rollbacks {
+public final class Rollbacks {
 
     private final Records records;
     private final Timeline timeline;
@@ -34,7 +34,7 @@ final class Rollbacks {
     private final DeadlineGuard deadlines;
     private @Nullable NavigableSet<Long> undecided;
 
-    Rollbacks(Records records, Timeline timeline, ResealedDigests digests, DeadlineGuard deadlines) {
+    public Rollbacks(Records records, Timeline timeline, ResealedDigests digests, DeadlineGuard deadlines) {
         this.records = records;
         this.timeline = timeline;
         this.digests = digests;
@@ -74,7 +74,7 @@ final class Rollbacks {
     }
 
     /** Deletes the receipts of decided commits. The carriers must be up to date. */
-    void dropReceipts() {
+    public void dropReceipts() {
         if (records.receipts().size() > 0) {
             String oldest =
                     key(undecided().isEmpty() ? Long.MAX_VALUE : undecided().first(), "");
@@ -99,7 +99,7 @@ final class Rollbacks {
     }
 
     /** Returns whether a target lacks no other change than rollbacks that need no wave. Without the history, its first change decides. */
-    boolean areAllChanges(TargetState row) {
+    public boolean areAllChanges(TargetState row) {
         if (row.rollback() == 0 || (records.hasWaves() && !row.permit().isFree())) {
             return false;
         }

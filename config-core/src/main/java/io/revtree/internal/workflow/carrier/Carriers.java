@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.carrier;
 
 import com.google.protobuf.ByteString;
 import io.revtree.CorruptObjectException;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * The link between the targets of a ledger and the {@link Planner}. It tells the planner what each edited target carries and whether its
  * device has that, and gives the target the permit that follows. Not thread-safe.
  */
-final class Carriers {
+public final class Carriers {
 
     private final Records records;
     private final Timeline timeline;
@@ -48,7 +48,7 @@ final class Carriers {
     private final Planner planner;
     private final Map<Long, Boolean> mending = new HashMap<>();
 
-    Carriers(Records records, Timeline timeline, Loads loads, Rollbacks rollbacks, long now) {
+    public Carriers(Records records, Timeline timeline, Loads loads, Rollbacks rollbacks, long now) {
         this.records = records;
         this.timeline = timeline;
         this.head = timeline.head();
@@ -65,7 +65,7 @@ final class Carriers {
                 });
     }
 
-    Planner planner() {
+    public Planner planner() {
         return planner;
     }
 
@@ -74,7 +74,7 @@ final class Carriers {
     }
 
     /** Brings the carriers, the halts and the permits up to date with all edits so far. */
-    void follow() {
+    public void follow() {
         if (!records.hasPlan()) {
             new EarlierRollouts(records, this, loads).takeOver();
         } else if (!plan().getIsDescribed()) {
@@ -91,7 +91,7 @@ final class Carriers {
     }
 
     /** Gives a target its first carrier while a comparison has its node at hand, so that no later step reads the fleet again. */
-    void compared(TargetState row, ByteString digest, @Nullable Result last) {
+    public void compared(TargetState row, ByteString digest, @Nullable Result last) {
         if (!row.isApplied()
                 && !row.isInvolved()
                 && records.hasPlan()
@@ -104,7 +104,7 @@ final class Carriers {
         }
     }
 
-    void describeAll(boolean expectsAnew) {
+    public void describeAll(boolean expectsAnew) {
         plan().setIsDescribed(true);
         WaveField unused = loads.field();
         records.board().isChosen = false;
@@ -128,7 +128,7 @@ final class Carriers {
     }
 
     /** Lets the additions that came before any success carry the reads that the first one has shown. Freed ones stay free. */
-    void learnReads() {
+    public void learnReads() {
         Result example = plan().getLacksExample() ? loads.expected().example() : null;
         if (example != null) {
             plan().clearLacksExample();
@@ -238,7 +238,7 @@ final class Carriers {
         };
     }
 
-    void began(TargetState row) {
+    public void began(TargetState row) {
         if (row.permit() != CallPermit.REPEATED) {
             planner.called(row.path());
             records.noteFollowed(row.path());
@@ -246,7 +246,7 @@ final class Carriers {
     }
 
     /** Notes the recorded end of a call, which may have made reads that nobody expected. */
-    void ended(String path, BiConsumer<Planner, String> outcome) {
+    public void ended(String path, BiConsumer<Planner, String> outcome) {
         Carrier old = records.carrier(path);
         if (old != null && old.isOnTrial() && !old.isFree() && old.load().unit().isEmpty()) {
             describe(Handovers.connected(records, path), false);
@@ -264,7 +264,7 @@ final class Carriers {
     }
 
     /** Fails a target whose device has undone its last call, which has brought the commits from one on. */
-    void fellBack(String path, long since) {
+    public void fellBack(String path, long since) {
         Carrier old = records.carrier(path);
         if (old == null || !old.isTouched()) {
             planner.wants(path, loads.since(since, loads.before(since, path), records.state(path)), false);
@@ -273,13 +273,13 @@ final class Carriers {
     }
 
     /** Lets a pending target carry all its fields and reads, since nobody knows which of them its device has. */
-    void forgetPassed(String path) {
+    public void forgetPassed(String path) {
         TargetState row = records.state(path);
         planner.wants(path, loads.since(row.since(), Loads.UNKNOWN, row), false);
     }
 
     /** Carries the roll-outs across a change of the schema. */
-    void reseal(Resealer resealer, Cursor earlier) {
+    public void reseal(Resealer resealer, Cursor earlier) {
         List.copyOf(records.board().carriers.values())
                 .forEach(carrier -> planner.wants(carrier.path(), loads.resealed(carrier, resealer, earlier), false));
         follow();

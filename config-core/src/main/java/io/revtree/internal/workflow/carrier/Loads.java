@@ -1,4 +1,4 @@
-package io.revtree.internal.workflow.ledger;
+package io.revtree.internal.workflow.carrier;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * The changes that targets carry, from their passed inputs and the head. The passed input is the applied one until a call is made; from then
  * on the carrier keeps its digests. A change that stays keeps its commit and its batch. Not thread-safe.
  */
-final class Loads {
+public final class Loads {
 
     /** The passed input of a device that may lack any value. */
     static final Result UNKNOWN =
@@ -67,7 +67,7 @@ final class Loads {
     private @Nullable SharedLoad reader;
     private List<Change> recent = List.of();
 
-    Loads(Records records, Timeline timeline, ResealedDigests digests, Rollbacks rollbacks) {
+    public Loads(Records records, Timeline timeline, ResealedDigests digests, Rollbacks rollbacks) {
         this.records = records;
         this.timeline = timeline;
         this.head = timeline.head();
