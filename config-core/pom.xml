@@ -180,6 +180,7 @@
             <org.slf4j.simpleLogger.log.io.revtree.lease>error</org.slf4j.simpleLogger.log.io.revtree.lease>
             <org.slf4j.simpleLogger.log.io.revtree.ledger>error</org.slf4j.simpleLogger.log.io.revtree.ledger>
             <org.slf4j.simpleLogger.log.io.revtree.index>error</org.slf4j.simpleLogger.log.io.revtree.index>
+            <org.slf4j.simpleLogger.log.io.revtree.ScheduledPruning>info</org.slf4j.simpleLogger.log.io.revtree.ScheduledPruning>
           </systemPropertyVariables>
         </configuration>
       </plugin>

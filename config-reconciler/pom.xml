@@ -105,6 +105,7 @@
           <systemPropertyVariables>
             <!-- The simulation has stores and calls fail thousands of times. -->
             <org.slf4j.simpleLogger.log.io.revtree>error</org.slf4j.simpleLogger.log.io.revtree>
+            <org.slf4j.simpleLogger.log.io.revtree.reconciler.Reconciler.safeguards>warn</org.slf4j.simpleLogger.log.io.revtree.reconciler.Reconciler.safeguards>
             <org.slf4j.simpleLogger.log.io.revtree.ledger.UnseenFields>warn</org.slf4j.simpleLogger.log.io.revtree.ledger.UnseenFields>
           </systemPropertyVariables>
         </configuration>

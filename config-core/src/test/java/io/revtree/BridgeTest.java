@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 /** Other modules reach the internals of a tree through {@code internal.bridge} alone. */
 class BridgeTest {
 
-    /** The JSON codec, nested values and utilities. They stand below the tree, so they lead to none. */
+    /** The JSON codec, nested values, the header of agents and utilities. They lead to no tree. */
     private static final Set<String> SHARED = Set.of(
+            "AgentStatement",
             "FieldValues",
             "ForeignCharacter",
             "InvalidJsonException",
@@ -50,6 +51,8 @@ class BridgeTest {
                     "Assignment",
                     "CallEnding",
                     "CallLimits",
+                    "DeclaredReads",
+                    "StatementCheck",
                     "Sought",
                     "LeaseKeeper",
                     "Ledger",

@@ -363,6 +363,17 @@ class ReconcileTest {
     }
 
     @Test
+    void forgettingAPendingRemovalWarns() {
+        try (RunningCommand push = start("/switches/*", "true")) {
+            awaitArrival(push);
+        }
+        root.remove("/switches/b");
+
+        assertThat(cli.run("reconcile", "--forget", "push").err())
+                .contains("warning: push has pending removals", "/switches/b");
+    }
+
+    @Test
     void forgettingWaitingTargetsAsksOrWarnsAndPrintsTheCommandThatBringsItBack() throws IOException {
         cli.run("reconcile", "web", "/switches/*", "--agents", "--refs", "--waves", "1", "--soak", "90m");
         String options = root.reconcilers().status("web").options();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param waiting the number of targets that need a call for this commit or an earlier one, or are {@linkplain Rollouts#unproved unproved}
  * @param failing the number of waiting targets whose last call failed
  * @param takenBackBy the rollback commit of a commit with a {@link Deadline}; null if the newest 10,000 commits of the branch have none
- * @param halted the number of its own targets that have caused a halt, or that one holds
+ * @param halted the number of its own targets that have caused a halt, or that one holds, or that are held for their agent's unknown call
  * @param stragglers the first five of its own waiting targets that are absent or failing; none if several commits were asked for
  * @param excused the first five absent targets that do not count as waiting; none if several commits were asked for
  */

@@ -23,13 +23,16 @@ public interface Reconcilers {
     List<ReconcilerStatus> list();
 
     /**
-     * Returns the reconcilers that may have a halt. On a store, this reads no target, so a writer can afford it after each commit.
+     * Returns the reconcilers that may have a halt, or hold the targets of agents. On a store, this reads no target,
+     * so a writer can afford it after each commit.
      *
      * @return their names, sorted; a halt that the newest commits end may still count
      */
     default List<String> halted() {
         return list().stream()
-                .filter(status -> status.rollouts() != null && status.rollouts().halted() != null)
+                .filter(status ->
+                        (status.rollouts() != null && status.rollouts().halted() != null)
+                                || (status.notFetched() != null && status.drifted() > 0))
                 .map(ReconcilerStatus::name)
                 .toList();
     }

@@ -64,6 +64,8 @@ class AgentStatementsTest {
                     .as("a lost file, without a statement")
                     .isNull();
             assertThat(tree.arrival(commit).isComplete()).isFalse();
+            assertThat(tree.arrival(commit).halted()).isEqualTo(2);
+            assertThat(tree.reconcilers().halted()).containsExactly(PUSH);
             assertThat(tree.reconcilers().status(PUSH).drifted()).isEqualTo(2);
             assertThat(tree.reconcilers().status(PUSH).due()).isZero();
             assertThat(alarms()).hasSize(1);

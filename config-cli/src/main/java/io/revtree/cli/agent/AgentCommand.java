@@ -88,7 +88,7 @@ public final class AgentCommand extends Subcommand {
             paramLabel = "MODE",
             converter = FileMode.Octal.class,
             description =
-                    "The mode of that file, such as 640 for a reader in its group; by default 600. Owner and group stay.")
+                    "The mode of that file, such as 640 for a reader in its group; by default the last given one, or 600. Owner and group stay.")
     private @Nullable FileMode mode;
 
     @Option(
@@ -127,9 +127,8 @@ public final class AgentCommand extends Subcommand {
         }
         // The time-outs of a call and of its report limit the wait for the end.
         try (CommandEnd end = new CommandEnd(Integer.MAX_VALUE);
-                WantedFile file = outFile == null
-                        ? null
-                        : new WantedFile(outFile, mode == null ? DurableFiles.PRIVATE : mode.permissions());
+                WantedFile file =
+                        outFile == null ? null : new WantedFile(outFile, mode == null ? null : mode.permissions());
                 CallJournal journal = state == null || fallBack.isZero() ? null : new CallJournal(state);
                 LastCall last = new LastCall(isPattern, this::log)) {
             if (state != null) {
@@ -166,7 +165,7 @@ public final class AgentCommand extends Subcommand {
     private void prepare(WantedFile file) throws IOException {
         if (mode != null) {
             file.applyMode();
-        } else if (file.isShared()) {
+        } else if (file.locksReadersOut()) {
             log("after the next call, only its owner can read " + outFile
                     + "; if another user needs it, give --mode, such as --mode 640");
         }

@@ -44,6 +44,7 @@ final class AgentLoop {
     private final Consumer<String> log;
     private volatile CompletableFuture<Result> poll = new CompletableFuture<>();
     private String lastFault = "";
+    private boolean hasToldOfLostFile;
 
     /** Creates an agent, which falls back only if it has a journal. */
     AgentLoop(
@@ -83,6 +84,7 @@ final class AgentLoop {
     /** Asks for one call and makes it. Returns the new number of failures, which sets the pause before the next request. */
     private int serve(int failures) throws IOException, InterruptedException {
         Instant asked = clock.now();
+        driver.noteAccess();
         // Without an acknowledged call, the next change would have no way back.
         poll = server.call(
                 driver.hasLostFile() || (journal != null && !journal.hasAcknowledged()),
@@ -96,6 +98,10 @@ final class AgentLoop {
         }
         if (logged(answer).status() != 200) {
             if (answer.status() == 204 && clock.now().isAfter(asked.plus(PAUSE_FIRST))) {
+                if (driver.hasLostFile() && !hasToldOfLostFile) {
+                    log.accept("the file is missing, and no call comes; check the path, and revtree status --pending");
+                }
+                hasToldOfLostFile = driver.hasLostFile();
                 return 0;
             }
             return !answer.isAnswered() && clock.now().isAfter(asked.plus(LONG_WAIT)) ? 1 : failures + 1;
@@ -106,6 +112,9 @@ final class AgentLoop {
     }
 
     private void make(JsonObject call) throws IOException, InterruptedException {
+        if (!call.get("removed").getAsBoolean() && !driver.hasLostFile() && last.hasLeftOtherThan(driver.digest())) {
+            log.accept(name(call) + ": the file was changed since the last call, and that change is not kept");
+        }
         last.begin(call);
         if (journal == null) {
             deliver(apply(call));

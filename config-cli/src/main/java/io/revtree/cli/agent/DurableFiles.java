@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
@@ -31,7 +30,7 @@ final class DurableFiles {
     static final Set<PosixFilePermission> PRIVATE =
             Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
-    private static final boolean IS_POSIX =
+    static final boolean IS_POSIX =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
     private DurableFiles() {}
@@ -57,11 +56,11 @@ final class DurableFiles {
 
     /** Replaces a file by one that only its present owner can read. */
     static void write(Path file, String text) throws IOException {
-        write(file, text, PRIVATE);
+        write(file, text, FileAccess.PRIVATE);
     }
 
-    /** Replaces a file by one with the same owner and group. */
-    static void write(Path file, String text, Set<PosixFilePermission> mode) throws IOException {
+    /** Replaces a file by one with the same owner and group. A new file gets the given ones. */
+    static void write(Path file, String text, FileAccess access) throws IOException {
         Path draft = beside(file, "new");
         Files.deleteIfExists(draft);
         try {
@@ -70,9 +69,9 @@ final class DurableFiles {
                 Writer writer = Channels.newWriter(channel, StandardCharsets.UTF_8);
                 writer.write(text);
                 writer.flush();
-                copyOwners(file, draft);
-                if (!mode.equals(PRIVATE)) {
-                    setMode(draft, mode);
+                access.withOwnersOf(file).giveOwners(draft, file);
+                if (!access.mode().equals(PRIVATE)) {
+                    setMode(draft, access.mode());
                 }
                 channel.force(true);
             }
@@ -87,32 +86,11 @@ final class DurableFiles {
         Path draft = beside(from, "new");
         try {
             Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
-            copyOwners(from, draft); // the JDK ignores a failure of this
+            FileAccess.PRIVATE.withOwnersOf(from).giveOwners(draft, from); // the JDK ignores a failure of this
             sync(draft);
             move(draft, to);
         } finally {
             Files.deleteIfExists(draft);
-        }
-    }
-
-    private static void copyOwners(Path from, Path to) throws IOException {
-        if (!IS_POSIX || !Files.exists(from)) {
-            return;
-        }
-        PosixFileAttributes wanted = Files.readAttributes(from, PosixFileAttributes.class);
-        PosixFileAttributeView draft = attributes(to);
-        try {
-            if (!draft.readAttributes().group().equals(wanted.group())) {
-                draft.setGroup(wanted.group());
-            }
-            if (!draft.getOwner().equals(wanted.owner())) {
-                draft.setOwner(wanted.owner());
-            }
-        } catch (FileSystemException e) {
-            throw new CommandFault(
-                    from + " cannot keep its owner and group, " + wanted.owner().getName() + ":"
-                            + wanted.group().getName() + "; run the agent as root, or as that user and in that group",
-                    e);
         }
     }
 
@@ -127,7 +105,7 @@ final class DurableFiles {
         }
     }
 
-    private static PosixFileAttributeView attributes(Path file) {
+    static PosixFileAttributeView attributes(Path file) {
         return Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
     }
 

@@ -71,6 +71,11 @@ final class LastCall implements AutoCloseable {
                 name.number() != 0 && !present.equals(digest));
     }
 
+    /** Returns whether the last call has ended with another digest of the file. */
+    boolean hasLeftOtherThan(String present) {
+        return !digest.isEmpty() && !digest.equals(present);
+    }
+
     /** Notes a call before it has any effect. */
     void begin(JsonObject call) {
         var next = new AgentStatement(

@@ -38,6 +38,12 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
         return file == null ? "" : file.digest();
     }
 
+    void noteAccess() {
+        if (file != null) {
+            file.noteAccess();
+        }
+    }
+
     boolean hasLostFile() {
         return file != null && file.isLost();
     }

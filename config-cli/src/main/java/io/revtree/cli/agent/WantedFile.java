@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The file of {@code --out}. While a program tries a new one, the old one lies beside it, where it survives a kill. Not thread-safe. */
 final class WantedFile implements AutoCloseable {
@@ -28,18 +29,22 @@ final class WantedFile implements AutoCloseable {
 
     private final Path named;
     private final Format format;
-    private final Set<PosixFilePermission> mode;
+
+    /** The last known owners, and the last given mode. A note beside the file keeps them, in case the file or the option goes missing. */
+    private FileAccess access;
 
     /** The place to which the links of the name have led at the last call. A rename would replace a link. */
     private Path file;
 
     private FileChannel lock;
 
-    WantedFile(Path path, Set<PosixFilePermission> mode) throws IOException {
+    /** @param mode null for the last given one */
+    WantedFile(Path path, @Nullable Set<PosixFilePermission> mode) throws IOException {
         this.named = path.toAbsolutePath();
         this.format = Format.ofFile(path.toString());
-        this.mode = mode;
         this.file = resolve();
+        FileAccess noted = FileAccess.read(note());
+        this.access = mode == null ? noted : noted.withMode(mode);
         this.lock = DurableFiles.lock(file);
     }
 
@@ -61,6 +66,7 @@ final class WantedFile implements AutoCloseable {
 
     /** Moves to the place that the name has at present, as after a deployment has switched a link. */
     void followLinks() throws IOException {
+        noteAccess();
         Path place = resolve();
         if (!place.equals(file)) {
             FileChannel next = DurableFiles.lock(place);
@@ -80,14 +86,34 @@ final class WantedFile implements AutoCloseable {
     /** Gives an existing file its mode, since a new option causes no call. */
     void applyMode() throws IOException {
         if (Files.exists(file)) {
-            DurableFiles.setMode(file, mode);
+            DurableFiles.setMode(file, access.mode());
         }
     }
 
-    /** Returns whether others than its owner may read the file. */
-    boolean isShared() throws IOException {
-        return !Collections.disjoint(
-                DurableFiles.mode(file), Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ));
+    /** Remembers the present owners. A private file of the agent's own needs no note. */
+    void noteAccess() {
+        try {
+            access = access.withOwnersOf(file);
+            if (access.equals(FileAccess.PRIVATE.withOwnersOf(DurableFiles.beside(file, "lock")))) {
+                DurableFiles.delete(note());
+            } else if (!access.equals(FileAccess.read(note()))) {
+                DurableFiles.write(note(), access.text());
+            }
+        } catch (IOException e) {
+            // The next call reports a folder that is full or gone.
+        }
+    }
+
+    private Path note() {
+        return DurableFiles.beside(file, "access");
+    }
+
+    /** Returns whether others than its owner may read the file, but only until the next call. */
+    boolean locksReadersOut() throws IOException {
+        return access.mode().equals(DurableFiles.PRIVATE)
+                && !Collections.disjoint(
+                        DurableFiles.mode(file),
+                        Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ));
     }
 
     /** Returns whether the file is missing or empty. */
@@ -125,7 +151,7 @@ final class WantedFile implements AutoCloseable {
 
     void write(JsonElement wanted) throws IOException {
         try {
-            DurableFiles.write(file, (format == Format.YAML ? Json.yaml(wanted) : wanted.toString()) + "\n", mode);
+            DurableFiles.write(file, (format == Format.YAML ? Json.yaml(wanted) : wanted.toString()) + "\n", access);
         } catch (FileSystemException e) {
             if (e.getOtherFile() == null) {
                 throw e;

@@ -37,7 +37,7 @@ public final class DeliveryNotes {
                 if (arrival.halted() > 0) {
                     notes.add(
                             name + ": a halt holds this commit at " + Text.count(arrival.halted(), "target", "targets")
-                                    + "; " + nextCommand.apply("rollout " + name) + " shows it");
+                                    + "; " + nextCommand.apply("status " + name) + " shows it");
                 }
                 if (name.equals(confirmer) && !arrival.stragglers().isEmpty()) {
                     notes.add(name + ": the confirmation waits for absent or failing targets, such as "

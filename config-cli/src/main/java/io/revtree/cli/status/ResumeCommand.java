@@ -3,6 +3,7 @@ package io.revtree.cli.status;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.refs.UnconfirmedNotes;
 import io.revtree.cli.terminal.Output;
+import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -30,7 +31,12 @@ public final class ResumeCommand extends ReconcilerCommand {
             }
             UnconfirmedNotes.of(tree.service()).forEach(this::note);
             reconcilers.resume(name);
-            noteIfStopped(reconcilers.status(name));
+            ReconcilerStatus status = reconcilers.status(name);
+            noteIfStopped(status);
+            if (status.drifted() > 0) {
+                note(name + ": this calls no drifted target; " + nextCommand("status " + name)
+                        + " says what they need");
+            }
         }
     }
 }

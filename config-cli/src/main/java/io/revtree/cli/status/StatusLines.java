@@ -1,5 +1,6 @@
 package io.revtree.cli.status;
 
+import io.revtree.cli.command.TargetPages;
 import io.revtree.cli.format.JsonLine;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.Style;
@@ -52,7 +53,7 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
 
     /** Prints the absent targets that are not listed above. */
     private void printAbsent(ReconcilerStatus status, boolean hasListedDue) {
-        targets(status, status.notFetched() == null ? TargetQuery.PENDING : TargetQuery.ALL)
+        TargetPages.all(reconcilers, status.name(), status.notFetched() == null ? TargetQuery.PENDING : TargetQuery.ALL)
                 .limit(status.absent() == 0 ? 0 : isPending ? Long.MAX_VALUE : SEARCHED_MAX)
                 .filter(target -> target.isAbsent()
                         && target.error() == null
@@ -165,21 +166,8 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
                 .toList();
     }
 
-    /** Returns the targets that are not applied. A page is read when the stream reaches it. */
+    /** Returns the targets that are not applied. */
     private Stream<TargetStatus> pending(ReconcilerStatus status) {
-        return targets(status, TargetQuery.PENDING);
-    }
-
-    private Stream<TargetStatus> targets(ReconcilerStatus status, TargetQuery query) {
-        return Stream.of(status.name())
-                .flatMap(name -> Stream.iterate(
-                        reconcilers.targets(name, query),
-                        page -> !page.isEmpty(),
-                        page -> page.size() < query.limit()
-                                ? List.of()
-                                : reconcilers.targets(
-                                        name,
-                                        query.after(page.get(page.size() - 1).path()))))
-                .flatMap(List::stream);
+        return TargetPages.all(reconcilers, status.name(), TargetQuery.PENDING);
     }
 }

@@ -78,7 +78,7 @@ class WantedFileTest {
     }
 
     @Test
-    void ownerAndGroupStayAndTheModeIsSet() throws Exception {
+    void ownerGroupAndModeOutlastTheFileAndTheOption() throws Exception {
         Path name = Files.writeString(folder.resolve("a.json"), "old");
         if (Files.getAttribute(name, "unix:uid").equals(0)) { // only root can give a file away
             Files.setAttribute(name, "unix:uid", 33);
@@ -92,6 +92,12 @@ class WantedFileTest {
         }
 
         assertThat(name).hasContent("1");
+        assertThat(Files.readAttributes(name, "unix:uid,gid")).isEqualTo(owners);
+        Files.delete(name);
+        try (WantedFile restarted = new WantedFile(name, null)) {
+            apply(restarted, 3, SUCCESS);
+        }
+
         assertThat(Files.readAttributes(name, "unix:uid,gid")).isEqualTo(owners);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(name)))
                 .isEqualTo("rw-r-----");

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,22 +126,28 @@ public final class Reversals {
     }
 
     private List<String> warnings(Predicate<Commit> canBeNewer, String remedy) {
-        Map<Commit, ValueChange> reversed =
+        Map<Commit, List<ValueChange>> reversed =
                 new TreeMap<>(Comparator.comparingLong(Commit::sequence).reversed());
         nodes().flatMap(path -> written.at(path).stream())
-                .forEach(value -> reversedBy(value).forEach(commit -> reversed.putIfAbsent(commit, value)));
+                .forEach(value -> reversedBy(value)
+                        .forEach(commit -> reversed.computeIfAbsent(commit, first -> new ArrayList<>())
+                                .add(value)));
         List<String> warnings = new ArrayList<>();
-        reversed.forEach((commit, value) -> {
+        reversed.forEach((commit, values) -> {
+            ValueChange value = values.get(0);
+            String places =
+                    values.stream().limit(SHOWN_MAX).map(ValueChange::toString).collect(Collectors.joining(", "))
+                            + (values.size() > SHOWN_MAX ? " and others" : "");
             Commit faulty = history.rolledBackBy(commit);
             if (faulty != null) {
                 warnings.add(
-                        "this change repeats " + named(faulty) + " at " + value + ", which was rolled back by commit "
+                        "this change repeats " + named(faulty) + " at " + places + ", which was rolled back by commit "
                                 + shortId(commit) + "; unless the cause is mended, correct the files");
             } else if (canBeNewer.test(commit)
                     && keptValues(commit).isEmpty()
                     && !isFirstLoad(commit, value)
                     && !refillsContainer(value)) {
-                warnings.add("this change undoes " + named(commit) + " at " + value + "; " + remedy);
+                warnings.add("this change undoes " + named(commit) + " at " + places + "; " + remedy);
             }
         });
         Stream<String> rest =

@@ -178,7 +178,7 @@ public final class ReconcileCommand extends ServiceCommand {
                     .filter(each -> each.name().equals(name) && !each.pattern().isEmpty())
                     .findFirst()
                     .map(ForgetNotes::new);
-            if (!notes.map(ForgetNotes::harm)
+            if (!notes.map(old -> old.harm(reconcilers))
                     .map(harm -> terminal().askOrWarn(harm, "Forget it?"))
                     .orElse(true)) {
                 throw new CommandFault(name + " is not forgotten");

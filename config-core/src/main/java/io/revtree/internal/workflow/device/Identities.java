@@ -9,9 +9,9 @@ import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.state.CallState;
-import io.revtree.internal.workflow.state.Claims;
-import io.revtree.internal.workflow.state.Claims.Claim;
-import io.revtree.internal.workflow.state.Claims.Role;
+import io.revtree.internal.workflow.state.DeviceClaims;
+import io.revtree.internal.workflow.state.DeviceClaims.Claim;
+import io.revtree.internal.workflow.state.DeviceClaims.Role;
 import io.revtree.internal.workflow.state.TargetEvent;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of a reconciler that knows its devices by a field. They keep the {@link Claims} of edited targets up to date. Not thread-safe.
+ * The rules of a reconciler that knows its devices by a field. They keep the {@link DeviceClaims} of edited targets up to date. Not thread-safe.
  *
  * <ol>
  *   <li>When a target stops configuring or holding a device, the others that want it get their calls again.
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Identities {
 
     private final Records records;
-    private final Claims claims;
+    private final DeviceClaims claims;
     private final CommitState head;
     private final IdentityField field;
     private final BiFunction<ByteString, String, ByteString> contents;

@@ -18,7 +18,7 @@ import io.revtree.internal.workflow.rollout.Sightings;
 import io.revtree.internal.workflow.rollout.StoredBoard;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallPermit;
-import io.revtree.internal.workflow.state.Claims;
+import io.revtree.internal.workflow.state.DeviceClaims;
 import io.revtree.internal.workflow.state.TargetEvent;
 import io.revtree.internal.workflow.state.TargetKeys;
 import io.revtree.internal.workflow.state.TargetState;
@@ -57,7 +57,7 @@ public final class Records {
     private final SideTable<Alarm> alarms;
     private final SideTable<Receipt> receipts;
     private final Sightings sightings;
-    private final Claims claims;
+    private final DeviceClaims claims;
     private final StoredBoard board;
 
     /** The targets whose carriers may be out of date. */
@@ -76,7 +76,7 @@ public final class Records {
         this.alarms = new SideTable<>(tree, Header.ALARMS_FIELD_NUMBER, Alarm.class);
         this.receipts = new SideTable<>(tree, Header.RECEIPTS_FIELD_NUMBER, Receipt.class);
         this.sightings = new Sightings(tree, this::noteEdited);
-        this.claims = new Claims(tree);
+        this.claims = new DeviceClaims(tree);
         this.board = new StoredBoard(tree, header, pending);
     }
 
@@ -105,7 +105,7 @@ public final class Records {
         return !header.getIdentity().isEmpty();
     }
 
-    public Claims claims() {
+    public DeviceClaims claims() {
         return claims;
     }
 
@@ -374,7 +374,7 @@ public final class Records {
     public Stream<TargetState> givers(TargetState row) {
         return row.move().from().isEmpty()
                 ? Stream.empty()
-                : Stream.concat(Stream.of(row.move().from()), claims.atDeviceOf(row.path(), Claims.Role.LEAVES))
+                : Stream.concat(Stream.of(row.move().from()), claims.atDeviceOf(row.path(), DeviceClaims.Role.LEAVES))
                         .distinct()
                         .map(this::state)
                         .filter(giver -> giver.move().to().equals(row.path()) && !giver.waits());

@@ -56,7 +56,7 @@ public final class Ledger {
         ConfigView of(CommitObject commit, Tree tree, @Nullable ReadHooks hooks);
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler");
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
 
     private static final int STATES_KEPT = 3;
 

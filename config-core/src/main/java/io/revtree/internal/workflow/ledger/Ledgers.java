@@ -309,7 +309,10 @@ public final class Ledgers implements Reconcilers, Workflow {
     @Override
     public List<String> halted() {
         return names().stream()
-                .filter(name -> reader(name).side().read(stored -> stored != null && RolloutReport.mayBeHalted(stored)))
+                .filter(name -> reader(name)
+                        .side()
+                        .read(stored -> stored != null
+                                && (stored.header().getDisputed() > 0 || RolloutReport.mayBeHalted(stored))))
                 .toList();
     }
 

@@ -25,7 +25,7 @@ public final class RolloutPolicy {
     public static final RolloutPolicy STORED =
             new RolloutPolicy(Policy.newBuilder().setWaveTimeout(TimeUnit.MINUTES.toMicros(10)), false, "", null);
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler");
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
 
     private static final String NONE = "none";
 

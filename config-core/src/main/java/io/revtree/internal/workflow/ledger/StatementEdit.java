@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class StatementEdit {
     private static final String ALARM =
             "targets are held, since their agents have had calls that this tree does not know, as after a restore or with a wrong store;"
-                    + " revtree status lists them, and revtree retry sends them this tree's values";
+                    + " revtree status lists them, and revtree retry sends them this tree's values. After a restore, the other reconcilers need a retry too";
 
     private final LedgerEdit edit;
     private final Records records;

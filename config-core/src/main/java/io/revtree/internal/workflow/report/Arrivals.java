@@ -91,7 +91,10 @@ final class Arrivals {
                 waiting.size() - excused.size() + called.size() + covered + unknown,
                 waiting.stream().filter(TargetState::hasError).count(),
                 rollback,
-                halted.stream().filter(carrier -> isOf(carrier, at)).count(),
+                halted.stream().filter(carrier -> isOf(carrier, at)).count()
+                        + waiting.stream()
+                                .filter(row -> row.isDisputed() && changes(at, row.path()))
+                                .count(),
                 namesTargets ? names(stragglers) : List.of(),
                 namesTargets ? names(excused.stream()) : List.of());
     }

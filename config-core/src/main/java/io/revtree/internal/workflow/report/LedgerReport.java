@@ -24,7 +24,7 @@ import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallState;
-import io.revtree.internal.workflow.state.Claims;
+import io.revtree.internal.workflow.state.DeviceClaims;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Result;
@@ -243,7 +243,7 @@ public final class LedgerReport {
     /** Returns the drift of such a target; null for others. */
     private @Nullable String whyShared(String path) {
         return records.claims()
-                .atDeviceOf(path, Claims.Role.CONFIGURES)
+                .atDeviceOf(path, DeviceClaims.Role.CONFIGURES)
                 .filter(other -> !other.equals(path))
                 .findFirst()
                 .map(other -> (visible.hasWhole(other) ? other : "another target") + " has the same "

@@ -51,7 +51,7 @@ public final class AgentDispatcher implements Dispatcher {
     private final WaitingRoom room = new WaitingRoom();
     private final AgentSchedule schedule;
     private final Attendance attendance;
-    private final Statements statements;
+    private final PendingStatements statements;
     private final Engine engine;
     private final Queue<Outcome> arrived = new LinkedBlockingQueue<>();
     private volatile AgentSettings settings;
@@ -62,7 +62,7 @@ public final class AgentDispatcher implements Dispatcher {
         this.settings = settings;
         this.schedule = new AgentSchedule(room, ledger.clock(), settings.limits());
         this.attendance = new Attendance(room, ledger.clock());
-        this.statements = new Statements(ledger, room);
+        this.statements = new PendingStatements(ledger, room);
         this.engine = new Engine(root, ledger, this, "", null);
     }
 

@@ -45,6 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class Engine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+    private static final Logger SAFEGUARDS = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
 
     /** Time for which a cursor that only moved stays unsaved; every reader of the status repeats that comparison. */
     private static final long CURSOR_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -372,7 +373,7 @@ public final class Engine {
                         "the reconciler " + ledger.name() + " went from call " + lastCall + " back to " + callBefore);
             }
             if (unbraked != null && !wasUnbraked) {
-                LOG.warn(
+                SAFEGUARDS.warn(
                         "Reconciler {}: {}. If that is a mistake, run revtree pause {}, and revert the commit",
                         ledger.name(),
                         unbraked,

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The index between targets and the devices that their identities name. No lookup grows with the fleet, even if all its targets have one
  * identity. Only reads are thread-safe.
  */
-public final class Claims {
+public final class DeviceClaims {
 
     private static final String SHARED = "S";
 
@@ -54,7 +54,7 @@ public final class Claims {
     private final SideTable<ClaimRow> rows;
     private Set<String> outdated = new LinkedHashSet<>();
 
-    public Claims(Tree tree) {
+    public DeviceClaims(Tree tree) {
         rows = new SideTable<>(tree, Header.CLAIMS_FIELD_NUMBER, ClaimRow.class);
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The statements of the agents that wait at one server. Each is compared with the server's mirror of the records, so only a difference
  * costs a transaction. A statement that is dropped here comes again with the agent's next request. Thread-safe.
  */
-final class Statements {
+final class PendingStatements {
     private record Suspect(WaitingAgent agent, String path, boolean hasTwin) {}
 
     private final Ledger ledger;
@@ -25,7 +25,7 @@ final class Statements {
     private final Queue<Suspect> suspects = new LinkedBlockingQueue<>();
     private volatile @Nullable Agenda known;
 
-    Statements(Ledger ledger, WaitingRoom room) {
+    PendingStatements(Ledger ledger, WaitingRoom room) {
         this.ledger = ledger;
         this.room = room;
     }
