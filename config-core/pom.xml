@@ -177,6 +177,7 @@
             <org.slf4j.simpleLogger.log.io.revtree.watch.BranchWatchers>warn</org.slf4j.simpleLogger.log.io.revtree.watch.BranchWatchers>
             <org.slf4j.simpleLogger.log.io.revtree.deadline>error</org.slf4j.simpleLogger.log.io.revtree.deadline>
             <org.slf4j.simpleLogger.log.io.revtree.deadline.Keeper>warn</org.slf4j.simpleLogger.log.io.revtree.deadline.Keeper>
+            <org.slf4j.simpleLogger.log.io.revtree.deadline.Settler>warn</org.slf4j.simpleLogger.log.io.revtree.deadline.Settler>
             <org.slf4j.simpleLogger.log.io.revtree.lease>error</org.slf4j.simpleLogger.log.io.revtree.lease>
             <org.slf4j.simpleLogger.log.io.revtree.ledger>error</org.slf4j.simpleLogger.log.io.revtree.ledger>
             <org.slf4j.simpleLogger.log.io.revtree.index>error</org.slf4j.simpleLogger.log.io.revtree.index>

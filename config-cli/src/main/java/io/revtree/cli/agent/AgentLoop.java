@@ -113,7 +113,7 @@ final class AgentLoop {
 
     private void make(JsonObject call) throws IOException, InterruptedException {
         if (!call.get("removed").getAsBoolean() && !driver.hasLostFile() && last.hasLeftOtherThan(driver.digest())) {
-            log.accept(name(call) + ": the file was changed since the last call, and that change is not kept");
+            keepEdited(call);
         }
         last.begin(call);
         if (journal == null) {
@@ -127,6 +127,18 @@ final class AgentLoop {
             return;
         }
         settle(journal, call, apply(call), fallBack);
+    }
+
+    private void keepEdited(JsonObject call) {
+        WantedFile file = driver.file();
+        try {
+            if (file != null) {
+                log.accept(
+                        name(call) + ": the file was changed since the last call; a copy is in " + file.keepEdited());
+            }
+        } catch (IOException | CommandFault e) {
+            log.accept(name(call) + ": the file was changed since the last call, and cannot be copied");
+        }
     }
 
     /** Makes a call, and returns its report. A service that a rejected file has stopped gets the old one, even if no server answers. */

@@ -64,7 +64,14 @@ final class DurableFiles {
         Path draft = beside(file, "new");
         Files.deleteIfExists(draft);
         try {
-            try (FileChannel channel = openPrivate(draft, StandardOpenOption.CREATE_NEW)) {
+            // Only a copy keeps an access control list. It must be no more readable than the new file.
+            boolean isCopy =
+                    !access.mode().equals(PRIVATE) && access.mode().equals(mode(file)) && Files.isWritable(file);
+            if (isCopy) {
+                Files.copy(file, draft, StandardCopyOption.COPY_ATTRIBUTES);
+            }
+            try (FileChannel channel =
+                    openPrivate(draft, isCopy ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.CREATE_NEW)) {
                 // A writer passes small parts on. The JDK would keep a native buffer as large as the whole text.
                 Writer writer = Channels.newWriter(channel, StandardCharsets.UTF_8);
                 writer.write(text);

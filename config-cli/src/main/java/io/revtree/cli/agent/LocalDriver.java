@@ -68,10 +68,10 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
                 file.backUp();
             }
             ProgramExit exit;
-            String tried;
+
             try {
                 file.write(call.get("wanted"));
-                tried = file.digest();
+
                 exit = run(call);
                 if (exit.code() == 0) {
                     file.dropBackup();
@@ -80,8 +80,7 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
             } finally {
                 file.restore();
             }
-            return new Outcome(
-                    exit, exit.code() != 0 && !file.isLost() && !file.digest().equals(tried));
+            return new Outcome(exit, exit.code() != 0 && !file.isLost());
         } catch (IOException | CommandFault | OutOfMemoryError e) {
             return new Outcome(failure(e), false);
         }

@@ -140,6 +140,14 @@ final class WantedFile implements AutoCloseable {
         }
     }
 
+    /** Keeps a copy of a file that somebody has edited, and returns its place. */
+    Path keepEdited() throws IOException {
+        followLinks();
+        Path copy = DurableFiles.beside(file, "edited");
+        DurableFiles.copy(file, copy);
+        return copy;
+    }
+
     void backUp() throws IOException {
         restore();
         if (Files.exists(file)) {

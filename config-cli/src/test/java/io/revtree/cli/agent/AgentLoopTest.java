@@ -402,6 +402,17 @@ class AgentLoopTest {
     }
 
     @Test
+    void aFileThatWasEditedByHandIsKeptBesideTheNewOne() throws Exception {
+        call(() -> 0);
+        run();
+        Files.writeString(out(), "by hand");
+        call(() -> 0);
+        run();
+
+        assertThat(DurableFiles.beside(out(), "edited")).hasContent("by hand");
+    }
+
+    @Test
     void anAgentWithoutItsWayBackOrItsFileAsksForItsState() throws Exception {
         Files.writeString(out(), "1\n");
         call(() -> 0);

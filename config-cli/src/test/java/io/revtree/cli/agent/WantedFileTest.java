@@ -104,6 +104,19 @@ class WantedFileTest {
     }
 
     @Test
+    void aFailureWithAnEqualContentNeedsAReloadToo() throws Exception {
+        try (WantedFile file = new WantedFile(Files.writeString(folder.resolve("a.json"), "1\n"), null)) {
+            var call = JsonParser.parseString("{removed: false, timeout: 30, wanted: 1}")
+                    .getAsJsonObject();
+
+            assertThat(new LocalDriver(file, (input, timeout) -> new ProgramExit(1, ""))
+                            .apply(call, false)
+                            .needsReload())
+                    .isTrue();
+        }
+    }
+
+    @Test
     void aRefusedRenameNamesMountsAndLeavesNoFiles() throws Exception {
         Path name = folder.resolve("a.json");
         try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {

@@ -239,12 +239,14 @@ public final class Reversals {
         try {
             TreeState before = service.at(commit.id() + "~1");
             return value.after() == null
-                    && (before.place(top.toString()).isContainer()
-                            ? before.count(top.toString()) == 0
-                            : !before.exists(top.toString()));
+                    && (top.isRoot() ? before.commit().sequence() == 0 : isEmpty(before, top.toString()));
         } catch (NodeNotFoundException e) {
             return true; // the commit has added the part to the schema
         }
+    }
+
+    private static boolean isEmpty(TreeState state, String path) {
+        return state.place(path).isContainer() ? state.count(path) == 0 : !state.exists(path);
     }
 
     /** Returns whether a node goes into an empty container. Emptying one is the way to replace its children by a table. */

@@ -57,7 +57,7 @@ final class TableHeader {
                 types.stream().distinct().collect(Collectors.toMap(type -> type, this::columns)),
                 pathColumn,
                 PathDeclaration.of(schema, place.path()).keyFields());
-        problems.forEach((column, problem) -> faults.accept(secrecy.ofHeading(problem), column));
+        problems.forEach((column, problem) -> faults.accept(secrecy.ofHeading(column, problem), column));
     }
 
     private void add(String type, TableColumn column) {

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.ConfigException;
 import io.revtree.Schema;
+import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.table.CsvTable.Row;
 import io.revtree.service.value.NodeValues;
@@ -12,8 +13,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The cells of a table that errors may quote. A stray separator or quote, or a missing cell, moves a secret into any other column, and
@@ -21,9 +20,9 @@ import java.util.regex.Pattern;
  */
 final class TableSecrecy {
     static final String NOT_SHOWN = "it is not shown, since it may be a secret";
-    private static final Pattern SUGGESTION = Pattern.compile("; did you mean \\w+\\?$");
 
     private final CsvTable table;
+    private final List<String> fields;
     private final boolean hasSecrets;
     private final boolean hasOnlyPlainColumns;
     private final boolean isHeaderCertain;
@@ -50,6 +49,11 @@ final class TableSecrecy {
                         .flatMap(List::stream)
                         .anyMatch(column -> key.contains(column.field().toString()));
         this.table = table;
+        this.fields = columns.keySet().stream()
+                .flatMap(type -> type.getFields().stream())
+                .map(FieldDescriptor::getName)
+                .sorted()
+                .toList();
         this.hasSecrets = !schema.secretFields().isEmpty();
         this.hasOnlyPlainColumns = fitting == header.cells().size()
                 && columns.entrySet().stream()
@@ -77,12 +81,12 @@ final class TableSecrecy {
     }
 
     /** Returns the problem of a heading as it may be shown. */
-    String ofHeading(String problem) {
-        Matcher suggestion = SUGGESTION.matcher(problem);
+    String ofHeading(int column, String problem) {
+        String meant = Misspelling.nearest(table.header().cell(column), fields);
         return !hasSecrets || isHeaderCertain
                 ? problem
                 : "the heading does not name a further field, or the row of headings is missing; " + NOT_SHOWN
-                        + (suggestion.find() ? suggestion.group() : "");
+                        + (meant == null ? "" : "; did you mean " + meant + "?");
     }
 
     /** Returns the first row whose surplus cells are empty, so that no error reveals a split secret. A table may end all its rows so. */

@@ -67,8 +67,13 @@ final class NewReads {
         List<Read> made = last.getReadsList().stream()
                 .map(read -> new Read(read.getRead()))
                 .toList();
-        return !isCoveredBy(
-                made.stream().map(Read::path).toList(), made.stream().anyMatch(Read::isOfReferences));
+        Set<ConfigPath> paths = made.stream().map(Read::path).collect(Collectors.toSet());
+        // Release 0.3 has recorded only the nodes that a target refers to, and not their listing.
+        boolean hadReferences = !reads.hasReferences()
+                || made.stream().anyMatch(Read::isOfReferences)
+                || head.unlessDamaged(
+                        () -> paths.containsAll(places(head.referredBy(ConfigPath.parse(Records.path(last))))), false);
+        return !isCoveredBy(paths, hadReferences);
     }
 
     private boolean runsWithoutRead(TargetState row) {
