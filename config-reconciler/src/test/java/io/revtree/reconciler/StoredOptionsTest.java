@@ -7,10 +7,12 @@ import io.revtree.ConfigRoot;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Options that replace those of an earlier start, and options that leave a fleet unguarded. */
+@Isolated("other tests log the same warnings")
 class StoredOptionsTest extends Campuses {
 
     @Test
