@@ -146,6 +146,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     RedisReach.goals(),
                     RedisReconcilers.goals(),
                     RedisWaves.goals(),
+                    RedisIdentities.goals(),
                     RedisAgents.goals(),
                     PostgresGrowth.goals(),
                     WRITERS.stream(),

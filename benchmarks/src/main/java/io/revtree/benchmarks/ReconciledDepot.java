@@ -79,11 +79,16 @@ final class ReconciledDepot implements AutoCloseable {
     }
 
     void start(int concurrency, String waves) {
+        start(concurrency, waves, "none");
+    }
+
+    void start(int concurrency, String waves, String identity) {
         KvStore store = KvStores.open(server.url());
         ConfigRoot root = ConfigRoot.load(store, Depot.getDefaultInstance());
         Reconciler reconciler = Reconciler.builder(root, NAME, LINES, Line.class)
                 .concurrency(concurrency)
                 .waves(waves)
+                .identity(identity)
                 .collectGarbage(false)
                 .start(target -> {
                     lastCallNanos = System.nanoTime();
