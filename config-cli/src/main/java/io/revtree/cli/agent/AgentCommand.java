@@ -130,18 +130,13 @@ public final class AgentCommand extends Subcommand {
                 WantedFile file =
                         outFile == null ? null : new WantedFile(outFile, mode == null ? null : mode.permissions());
                 CallJournal journal = state == null || fallBack.isZero() ? null : new CallJournal(state);
-                LastCall last = new LastCall(isPattern, this::log)) {
+                LastCall last = new LastCall(isPattern, !command.isEmpty(), this::log)) {
             if (state != null) {
+                String outPath = outFile == null
+                        ? ""
+                        : outFile.toAbsolutePath().normalize().toString();
                 // The home of a container is new at each start.
-                last.keepIn(
-                        state.resolve("last-"
-                                + hashed(
-                                        outFile == null
-                                                ? ""
-                                                : outFile.toAbsolutePath()
-                                                        .normalize()
-                                                        .toString())),
-                        terminal().variable("STATE_DIRECTORY") != null);
+                last.keepIn(state, hashed(outPath).toString(), terminal().variable("STATE_DIRECTORY") != null);
             }
             if (file != null) {
                 prepare(file);

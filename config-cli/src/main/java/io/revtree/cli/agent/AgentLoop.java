@@ -66,7 +66,11 @@ final class AgentLoop {
 
     /** Runs until the clock stops it. A call that has begun is finished, and its report is tried once. */
     void run() throws IOException, InterruptedException {
-        driver.recover();
+        JsonObject interrupted = driver.recover();
+        if (interrupted != null) {
+            log.accept(name(interrupted) + ": " + KILLED.output());
+            reload(interrupted);
+        }
         if (journal != null) {
             resume(journal);
         }
@@ -88,7 +92,7 @@ final class AgentLoop {
         // Without an acknowledged call, the next change would have no way back.
         poll = server.call(
                 driver.hasLostFile() || (journal != null && !journal.hasAcknowledged()),
-                last.statement(driver.digest()));
+                last.statement(driver.digest(), driver.hasForeignFile()));
         if (clock.stopsWithin(Duration.ZERO)) {
             wake();
         }
@@ -151,12 +155,16 @@ final class AgentLoop {
             if (clock.now().isAfter(late)) {
                 Result unused = send(report, LAST_CHANCE); // after a second run, it might come too late to count
             }
-            int code = driver.reload(call).code();
-            log.accept(name(call) + ": the old file is back, and the program "
-                    + (code == 0 ? "has run with it" : "fails with it too, with exit code " + code));
+            reload(call);
         }
         last.left(driver.digest());
         return report;
+    }
+
+    private void reload(JsonObject call) throws InterruptedException {
+        int code = driver.reload(call).code();
+        log.accept(name(call) + ": the old file is back, and the program "
+                + (code == 0 ? "has run with it" : "fails with it too, with exit code " + code));
     }
 
     /** Takes up the call that an earlier process has left open. */

@@ -1,10 +1,6 @@
 package io.revtree.cli.agent;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import io.revtree.cli.terminal.CommandFault;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -103,11 +99,7 @@ final class CallJournal implements AutoCloseable {
     }
 
     private static JsonObject read(Path file) throws IOException {
-        try (BufferedReader text = Files.newBufferedReader(file)) {
-            return JsonParser.parseReader(text).getAsJsonObject();
-        } catch (JsonParseException | IllegalStateException e) { // its message can quote a secret
-            throw new CommandFault(file + " is damaged; delete its folder, and the agent fetches its state again");
-        }
+        return DurableFiles.readJson(file, "delete its folder, and the agent fetches its state again");
     }
 
     @Override

@@ -1,7 +1,11 @@
 package io.revtree.cli.agent;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.service.text.Text;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.channels.Channels;
@@ -154,5 +158,13 @@ final class DurableFiles {
         return IS_POSIX
                 ? FileChannel.open(file, options, PosixFilePermissions.asFileAttribute(PRIVATE))
                 : FileChannel.open(file, options);
+    }
+
+    static JsonObject readJson(Path file, String remedy) throws IOException {
+        try (BufferedReader text = Files.newBufferedReader(file)) {
+            return JsonParser.parseReader(text).getAsJsonObject();
+        } catch (JsonParseException | IllegalStateException e) { // its message can quote a secret
+            throw new CommandFault(file + " is damaged; " + remedy);
+        }
     }
 }

@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,28 +22,37 @@ final class LastCall implements AutoCloseable {
     /** With a longer header, a proxy could refuse all further requests. */
     private static final int HEADER_CHARS_MAX = 2_000;
 
+    private static final String PREFIX = "last-";
+    private static final String NO_PROGRAM = "no program";
+
     private final String process = Long.toHexString(new SecureRandom().nextLong());
     private final boolean isOfPattern;
+    private final boolean hasProgram;
     private final Consumer<String> log;
     private @Nullable Path file;
     private @Nullable FileChannel lock;
     private boolean isLasting;
     private AgentStatement name = AgentStatement.NONE;
     private String digest = "";
+    private boolean hadProgram;
 
-    LastCall(boolean isOfPattern, Consumer<String> log) {
+    LastCall(boolean isOfPattern, boolean hasProgram, Consumer<String> log) {
+        this.hasProgram = hasProgram;
+        this.hadProgram = hasProgram;
         this.isOfPattern = isOfPattern;
         this.log = log;
     }
 
     /**
-     * Reads the memory from a file, and keeps it there if that is possible.
+     * Reads the memory from a folder, and keeps it there if that is possible.
      *
-     * @param lasts whether the file is known to last as long as the host
+     * @param out stands for the path of {@code --out}. Agents of two trees can share all else
+     * @param lasts whether the folder is known to last as long as the host
      */
-    void keepIn(Path place, boolean lasts) {
+    void keepIn(Path folder, String out, boolean lasts) {
+        Path place = folder.resolve(PREFIX + out);
         try {
-            Files.createDirectories(place.resolveSibling(""));
+            Files.createDirectories(folder);
             lock = DurableFiles.lock(place);
             file = place;
             isLasting = lasts && !isOfPattern;
@@ -50,7 +61,9 @@ final class LastCall implements AutoCloseable {
                         Files.readString(place, StandardCharsets.ISO_8859_1).split("\n", -1);
                 name = AgentStatement.parse(lines[0]);
                 digest = lines.length > 1 ? lines[1] : "";
+                hadProgram = !List.of(lines).contains(NO_PROGRAM);
             }
+            logOtherOptions(folder, place);
         } catch (IOException e) {
             warn(DurableFiles.describe(e));
         } catch (CommandFault e) {
@@ -60,15 +73,36 @@ final class LastCall implements AutoCloseable {
         }
     }
 
-    /** Returns the statement of an agent whose file has a digest, which is empty without a file. */
-    AgentStatement statement(String present) {
+    private void logOtherOptions(Path folder, Path own) throws IOException {
+        if (hadProgram != hasProgram) {
+            log.accept(
+                    hasProgram
+                            ? "the last call has run no program; revtree retry repeats it"
+                            : "this start DROPS the program of the last call, so calls only write the file");
+        }
+        try (Stream<Path> all = Files.list(folder)) {
+            if (all.map(Path::toFile)
+                    .anyMatch(other -> other.getName().startsWith(PREFIX)
+                            && other.lastModified() > own.toFile().lastModified())) {
+                log.accept(
+                        "this start DROPS, adds or changes the --out of the last call; an earlier file is not written any more");
+            }
+        }
+    }
+
+    /**
+     * Returns the statement of an agent whose file has a digest, which is empty without a file.
+     *
+     * @param isForeign whether the file was there before any agent
+     */
+    AgentStatement statement(String present, boolean isForeign) {
         return new AgentStatement(
                 name.number(),
                 name.commit(),
                 name.path(),
                 isOfPattern ? "" : process,
                 isLasting,
-                name.number() != 0 && !present.equals(digest));
+                name.number() == 0 ? isForeign : !present.equals(digest) || hadProgram != hasProgram);
     }
 
     /** Returns whether the last call has ended with another digest of the file. */
@@ -86,6 +120,7 @@ final class LastCall implements AutoCloseable {
                 false,
                 false);
         name = next.header().length() > HEADER_CHARS_MAX ? AgentStatement.NONE : next;
+        hadProgram = hasProgram;
         digest = "";
         save();
     }
@@ -103,7 +138,7 @@ final class LastCall implements AutoCloseable {
             return;
         }
         try {
-            DurableFiles.write(file, name.header() + "\n" + digest + "\n");
+            DurableFiles.write(file, name.header() + "\n" + digest + "\n" + (hadProgram ? "" : NO_PROGRAM));
         } catch (IOException e) {
             boolean unused = file.toFile().delete(); // an earlier call would look like a restored host
             warn(DurableFiles.describe(e));

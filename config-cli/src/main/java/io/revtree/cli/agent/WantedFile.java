@@ -1,6 +1,7 @@
 package io.revtree.cli.agent;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
@@ -29,6 +30,7 @@ final class WantedFile implements AutoCloseable {
 
     private final Path named;
     private final Format format;
+    private final boolean isForeign;
 
     /** The last known owners, and the last given mode. A note beside the file keeps them, in case the file or the option goes missing. */
     private FileAccess access;
@@ -45,6 +47,7 @@ final class WantedFile implements AutoCloseable {
         this.file = resolve();
         FileAccess noted = FileAccess.read(note());
         this.access = mode == null ? noted : noted.withMode(mode);
+        this.isForeign = !isLost() && !Files.exists(DurableFiles.beside(file, "lock"));
         this.lock = DurableFiles.lock(file);
     }
 
@@ -116,6 +119,11 @@ final class WantedFile implements AutoCloseable {
                         Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ));
     }
 
+    /** Returns whether the file was there before any agent, as that of a package or an image is. */
+    boolean isForeign() {
+        return isForeign;
+    }
+
     /** Returns whether the file is missing or empty. */
     boolean isLost() {
         return named.toFile().length() == 0;
@@ -148,9 +156,11 @@ final class WantedFile implements AutoCloseable {
         return copy;
     }
 
-    void backUp() throws IOException {
+    /** Keeps the old file, and with it the call, which the program needs if a later process puts that file back. */
+    void backUp(JsonObject call) throws IOException {
         restore();
         if (Files.exists(file)) {
+            DurableFiles.write(openCall(), call.toString());
             DurableFiles.copy(file, backup());
         } else {
             DurableFiles.write(absence(), "");
@@ -181,6 +191,18 @@ final class WantedFile implements AutoCloseable {
         return DurableFiles.beside(file, "old");
     }
 
+    private Path openCall() {
+        return DurableFiles.beside(file, "call");
+    }
+
+    /** Returns the call that has made the backup; null if there is none, or if release 0.4 has made it. */
+    @Nullable
+    JsonObject interruptedCall() throws IOException {
+        return Files.exists(backup()) && Files.exists(openCall())
+                ? DurableFiles.readJson(openCall(), "delete it")
+                : null;
+    }
+
     /** Stands for the backup if there was no file. A rejected file must not stay for the next start of its service. */
     private Path absence() {
         return DurableFiles.beside(file, "none");
@@ -189,6 +211,7 @@ final class WantedFile implements AutoCloseable {
     void dropBackup() throws IOException {
         DurableFiles.delete(backup());
         DurableFiles.delete(absence());
+        DurableFiles.delete(openCall());
     }
 
     /** Puts the backup in place, if there is one. */

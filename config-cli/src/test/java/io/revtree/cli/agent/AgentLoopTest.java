@@ -76,6 +76,7 @@ class AgentLoopTest {
     private volatile Instant now = Instant.EPOCH;
     private volatile Duration proxyTimeout = Duration.ZERO;
     private int number;
+    private boolean hasProgram = true;
     private volatile boolean isCut;
     private volatile boolean isIdle;
 
@@ -207,8 +208,8 @@ class AgentLoopTest {
                 new CallRequest("web", "/hosts/a", FALL_BACK, false, true));
         try (WantedFile file = new WantedFile(out(), DurableFiles.PRIVATE);
                 CallJournal journal = new CallJournal(folder);
-                LastCall last = new LastCall(false, log::add)) {
-            last.keepIn(folder.resolve("last"), true);
+                LastCall last = new LastCall(false, hasProgram, log::add)) {
+            last.keepIn(folder, "out", true);
             LocalDriver driver = new LocalDriver(file, (input, timeout) -> {
                 JsonObject given = JsonParser.parseString(input).getAsJsonObject();
                 given.remove("commit");
@@ -391,14 +392,51 @@ class AgentLoopTest {
     void theFileOfAKilledAgentIsPutBackButNotThatOfARunningOne() throws Exception {
         Files.writeString(out(), "old");
         try (WantedFile other = new WantedFile(out(), DurableFiles.PRIVATE)) {
-            other.backUp();
+            call(() -> 0);
+            other.backUp(calls.remove());
             other.write(new JsonPrimitive(7));
             assertThatThrownBy(this::run).hasMessageContaining("another agent");
         }
         assertThat(out()).hasContent("7");
         run();
-
+        run();
         assertThat(out()).hasContent("old");
+        assertThat(reloads).map(input -> input.get("file").getAsString()).containsExactly("old");
+        assertThat(DurableFiles.beside(out(), "call")).doesNotExist();
+    }
+
+    @Test
+    void aDroppedOrAddedProgramIsAChangeUntilTheNextCall() throws Exception {
+        call(() -> 0);
+        run();
+        hasProgram = false;
+        call(() -> 0);
+        run();
+        hasProgram = true;
+        run();
+        assertThat(statements)
+                .map(each -> each.number() + " " + each.hasChangedFile())
+                .containsExactly("0 false", "1 false", "1 true", "2 false", "2 true");
+        assertThat(log)
+                .filteredOn(line -> line.contains("DROPS"))
+                .singleElement()
+                .asString()
+                .contains("the program");
+    }
+
+    @Test
+    void aStartWithAnotherFileIsLogged() throws Exception {
+        Files.writeString(folder.resolve("last-other"), "number=0");
+        run();
+        assertThat(log).anyMatch(line -> line.contains("changes the --out"));
+    }
+
+    @Test
+    void theFileOfAPackageIsAChangeUntilTheFirstCall() throws Exception {
+        Files.writeString(out(), "default");
+        call(() -> 0);
+        run();
+        assertThat(statements).map(AgentStatement::hasChangedFile).containsExactly(true, false);
     }
 
     @Test
@@ -453,7 +491,7 @@ class AgentLoopTest {
         run();
         Files.writeString(out(), "edited");
         run();
-        Files.writeString(folder.resolve("last"), "number=damaged");
+        Files.writeString(folder.resolve("last-out"), "number=damaged");
         run();
 
         assertThat(statements)

@@ -3,6 +3,7 @@ package io.revtree.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.revtree.reconciler.internal.engine.ProgramExit;
@@ -120,7 +121,7 @@ class WantedFileTest {
     void aRefusedRenameNamesMountsAndLeavesNoFiles() throws Exception {
         Path name = folder.resolve("a.json");
         try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
-            file.backUp();
+            file.backUp(new JsonObject());
             Files.createDirectory(name); // refuses it as a mount does, which would need privileges
             assertThatThrownBy(() -> file.write(new JsonPrimitive(1)))
                     .hasMessageContaining("mount the folder instead of the file");

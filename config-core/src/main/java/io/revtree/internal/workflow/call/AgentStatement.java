@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * @param path the target of this call if the agent serves a pattern; otherwise empty
  * @param process tells two agents of a single target apart; may be empty
  * @param isLasting whether its state lasts as long as its host, so that a host without a call is a new one
- * @param hasChangedFile whether its file differs from the one that this call has left
+ * @param hasChangedFile whether its file, or the presence of its program, differs from that of this call; without a call, whether no
+ *     agent has written its file
  */
 public record AgentStatement(
         long number, String commit, String path, String process, boolean isLasting, boolean hasChangedFile) {

@@ -21,13 +21,14 @@ public final class StatementCheck {
     /** The relation of a host to the records, from the mildest to the gravest. */
     enum Verdict {
         AGREES(""),
-        CHANGED_FILE("the agent's file has changed since its last call; revtree retry writes it again"),
+        CHANGED_FILE(
+                "the agent's file has changed since its last call, or its program was added or dropped; revtree retry repeats the call"),
         MISSED_CALL(
-                "the agent lacks the last call: its host was restored or reinstalled, or two agents serve this target; revtree retry sends the state again"),
+                "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
         TWO_AGENTS(
                 "two agents serve this target, and each call reaches only one; stop the other, and run revtree retry"),
         UNKNOWN_CALL(
-                "held, since the agent has had a call that this tree does not know, as after a restore or with a wrong store; if the tree is right, run revtree retry, after a restore for all reconcilers");
+                "held, since the agent has had a call that this tree does not know, as after a restore or with a wrong store; if the tree is right, run revtree retry");
 
         final String text;
 
@@ -116,7 +117,9 @@ public final class StatementCheck {
         long number = statement.number();
         Sighting sighting = records.sightings().row(path);
         if (number == 0) {
-            return statement.isLasting() && sighting.getIsLasting() ? Verdict.MISSED_CALL : Verdict.AGREES;
+            return statement.hasChangedFile() || (statement.isLasting() && sighting.getIsLasting())
+                    ? Verdict.MISSED_CALL
+                    : Verdict.AGREES;
         }
         if (last == null) {
             // Release 0.4 adds a target without a sighting.
