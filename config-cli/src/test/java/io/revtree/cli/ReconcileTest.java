@@ -577,7 +577,7 @@ class ReconcileTest {
             assertThat(calls()).hasSize(3);
             assertThat(cli.run("status", "--wait", "main").err()).contains("is halted at 2 targets");
             assertThat(cli.run("set", "/switches/b", "password=other").err())
-                    .contains("a halt holds this commit at 1 target");
+                    .contains("this commit is held at 1 target");
             cli.run("revert", "main");
             assertThat(cli.run("rollout", "push", "now", "/switches/b").out()).endsWith("\tRenumber\n");
             Files.delete(folder.resolve("a.down"));

@@ -4,12 +4,15 @@ import static io.revtree.simulation.StagedFleet.PUSH;
 import static io.revtree.simulation.StagedFleet.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.ledger.LedgerProtos.Alarm;
+import io.revtree.reconciler.Reconciler;
 import io.revtree.simulation.ServedFleet.FetchedCall;
 import io.revtree.status.TargetStatus.State;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -208,6 +211,41 @@ class AgentStatementsTest {
             assertNoCall("s0", fleet.apply(0, "s0").named("changed=true"), State.DRIFTED);
             assertThat(fleet.await(0, "s1", 30, 0, false)).isNull();
             assertThat(tree.rollouts().halted()).isNotNull();
+        });
+    }
+
+    @Test
+    void aFileThatNoAgentHasWrittenIsDrift() throws InterruptedException {
+        fleet.run(1, push -> push, () -> {
+            AgentStatement foreign = AgentStatement.parse("changed=true");
+            assertNoCall("s0", foreign, State.DRIFTED);
+            tree.reconcilers().retryAll(PUSH);
+            assertNoCall("s0", apply("s0", foreign).named(), State.APPLIED);
+        });
+    }
+
+    @Test
+    void theSecondUnknownCallPausesTheReconcilersWithDriversOnce() throws InterruptedException {
+        fleet.run(3, push -> push, () -> {
+            List<String> calls = new ArrayList<>();
+            try (Reconciler driven = Reconciler.builder(tree.root(), "driven", path("*"), Switch.class)
+                    .start(target -> calls.add(target.path()))) {
+                assertNoCall("s0", FOREIGN, State.DRIFTED);
+                assertThat(tree.reconcilers().status(driven.name()).hasArrived())
+                        .isTrue();
+                calls.clear();
+
+                assertNoCall("s1", FOREIGN, State.DRIFTED);
+                assertThat(tree.reconcilers().status(driven.name()).applied()).isZero();
+                assertThat(calls).isEmpty();
+
+                tree.reconcilers().resume(driven.name());
+                assertNoCall("s2", FOREIGN, State.DRIFTED);
+                assertThat(calls).hasSize(3);
+                assertThat(tree.reconcilers().status(driven.name()).hasArrived())
+                        .isTrue();
+                assertThat(tree.reconcilers().status(PUSH).due()).isZero();
+            }
         });
     }
 }

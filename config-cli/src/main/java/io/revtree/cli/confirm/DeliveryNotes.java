@@ -35,9 +35,8 @@ public final class DeliveryNotes {
                         .arrivals(name, List.of(commit.id().toString()))
                         .get(0);
                 if (arrival.halted() > 0) {
-                    notes.add(
-                            name + ": a halt holds this commit at " + Text.count(arrival.halted(), "target", "targets")
-                                    + "; " + nextCommand.apply("status " + name) + " shows it");
+                    notes.add(name + ": this commit is held at " + Text.count(arrival.halted(), "target", "targets")
+                            + "; " + nextCommand.apply("status " + name) + " says why");
                 }
                 if (name.equals(confirmer) && !arrival.stragglers().isEmpty()) {
                     notes.add(name + ": the confirmation waits for absent or failing targets, such as "

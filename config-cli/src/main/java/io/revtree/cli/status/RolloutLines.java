@@ -65,7 +65,7 @@ record RolloutLines(Rollouts rollouts, Output out) {
         return switch (rollout.phase()) {
             case CALLING ->
                 until == null
-                        ? "has not begun; status --pending says why"
+                        ? "has not begun; the pending targets say why (status --pending)"
                         : "waits for its calls, and times out " + until;
             case CLOSED -> "waits for the window";
             case SOAKING -> "the soak ends " + until;
@@ -89,7 +89,7 @@ record RolloutLines(Rollouts rollouts, Output out) {
     private void printHolds() {
         if (rollouts.queued() > 0) {
             out.line("  " + Text.count(rollouts.queued(), "target waits", "targets wait")
-                    + " for the next roll-out; status --pending says why");
+                    + " for the next roll-out; the pending targets say why (status --pending)");
         }
         if (rollouts.windowOpens() != null) {
             out.line("  the window opens " + out.style().moment(rollouts.windowOpens()));

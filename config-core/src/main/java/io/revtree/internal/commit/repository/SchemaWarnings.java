@@ -90,7 +90,7 @@ public final class SchemaWarnings {
         }
     }
 
-    /** Warns if an upgrade has removed or changed rules or marks, as that of an older program does. This never fails. */
+    /** Warns if an upgrade has removed or changed rules, marks or the sealing key, as that of an older program does. This never fails. */
     public static void ofWeakening(Repository repository, CommitOutcome upgrade) {
         try {
             Commits commits = repository.commits();
@@ -106,7 +106,7 @@ public final class SchemaWarnings {
                     .toList();
             if (!weakened.isEmpty()) {
                 LOG.warn(
-                        "An upgrade of the schema has replaced stored rules or marks in commit {}: {}. If its schema is older than they are, store the newer one again",
+                        "An upgrade of the schema has replaced stored rules, marks or keys in commit {}: {}. If its schema is older than they are, store the newer one again",
                         upgrade.commit().id(),
                         SchemaProblems.firstOf(weakened));
             }

@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.ledger;
 
+import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigView;
 import io.revtree.CorruptObjectException;
@@ -35,10 +36,12 @@ import io.revtree.internal.workflow.state.CallState;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
+import io.revtree.store.StoreException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,6 +62,9 @@ public final class Ledger {
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
 
     private static final int STATES_KEPT = 3;
+
+    /** The prefix of the refs of all records. */
+    static final String HEADS = HeadRef.PREFIX + SideRefs.RECONCILER;
 
     private final Repository repository;
     private final Branches branches;
@@ -110,6 +116,13 @@ public final class Ledger {
                 Records::features);
     }
 
+    static List<String> names(Repository repository) {
+        return repository.store().listRefs(HEADS).keySet().stream()
+                .map(ref -> ref.substring(HEADS.length()))
+                .sorted()
+                .toList();
+    }
+
     static LeaseRef lease(Repository repository, String name) {
         return new LeaseRef(
                 repository.store(), "reconciler/" + name, repository.settings().clock());
@@ -135,6 +148,24 @@ public final class Ledger {
     /** Logs and counts a sign that the store has lost acknowledged writes. */
     public void wentBack(String evidence) {
         repository.wentBack(evidence);
+    }
+
+    /** Treats the records of all reconcilers with drivers as those of a copy, since their devices cannot object as agents do. This never fails. */
+    public void distrustDrivers() {
+        try {
+            for (String other : names(repository)) {
+                Records unused = sideBranch(repository, other).commitIfExists(records -> {
+                    if (!records.hasAgents() && records.header().getPause() != Header.Pause.COPY) {
+                        records.markAsCopy(repository.now());
+                    }
+                    return records;
+                });
+            }
+        } catch (ConfigException | StoreException e) {
+            LOG.warn(
+                    "The reconcilers with drivers cannot be paused, and may be wrong about their devices; run revtree retry NAME / for each: {}",
+                    e.getMessage());
+        }
     }
 
     public boolean isClosed() {
@@ -210,8 +241,7 @@ public final class Ledger {
     /** Registers a callback for signs that the branch or the records have changed. It must be quick. */
     public Registration onChange(Runnable callback) {
         Branch branch = branches.open(branch());
-        var ofRecords =
-                repository.store().watchRefs(HeadRef.PREFIX + SideRefs.RECONCILER + name, hint -> callback.run());
+        var ofRecords = repository.store().watchRefs(HEADS + name, hint -> callback.run());
         Registration ofOthers;
         try {
             ofOthers = branch.onHinted(callback);

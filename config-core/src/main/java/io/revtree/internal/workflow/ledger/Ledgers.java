@@ -19,9 +19,7 @@ import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefName;
-import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
@@ -70,7 +68,6 @@ public final class Ledgers implements Reconcilers, Workflow {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.Ledgers");
 
-    private static final String HEADS = HeadRef.PREFIX + SideRefs.RECONCILER;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     private final Repository repository;
@@ -486,10 +483,7 @@ public final class Ledgers implements Reconcilers, Workflow {
 
     public List<String> names() {
         repository.checkOpen();
-        return repository.store().listRefs(HEADS).keySet().stream()
-                .map(ref -> ref.substring(HEADS.length()))
-                .sorted()
-                .toList();
+        return Ledger.names(repository);
     }
 
     private LedgerReader reader(String name) {
@@ -498,7 +492,7 @@ public final class Ledgers implements Reconcilers, Workflow {
         if (known != null) {
             return known;
         }
-        if (!NAME.matcher(name).matches() || repository.store().readRef(HEADS + name) == null) {
+        if (!NAME.matcher(name).matches() || repository.store().readRef(Ledger.HEADS + name) == null) {
             throw unknown(name);
         }
         return readers.computeIfAbsent(name, same -> new LedgerReader(repository, name, this));

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class StatementEdit {
     private static final String ALARM =
             "targets are held, since their agents have had calls that this tree does not know, as after a restore or with a wrong store;"
-                    + " revtree status lists them, and revtree retry sends them this tree's values. After a restore, the other reconcilers need a retry too";
+                    + " revtree status lists them, and revtree retry sends them this tree's values. After a restore, the other reconcilers need a retry or a resume too";
 
     private final LedgerEdit edit;
     private final Records records;
     private final StatementCheck check;
     private final long now;
     private final Set<String> disputed = new HashSet<>();
+    private boolean hasSecondWitness;
 
     StatementEdit(LedgerEdit edit, StatementCheck check, long now) {
         this.edit = edit;
@@ -45,6 +46,7 @@ public final class StatementEdit {
         }
         TargetState row = edit.state(path);
         if (verdict == Verdict.UNKNOWN_CALL) {
+            hasSecondWitness |= records.header().getDisputed() == 1;
             served.get().filter(check::isDisputable).forEach(this::dispute);
         } else if (row.isApplied() || row.isDrifted()) {
             records.put(row.after(new TargetEvent.Observed(verdict == Verdict.AGREES ? null : verdict.text)));
@@ -61,6 +63,14 @@ public final class StatementEdit {
     /** Raises one alarm for the targets that these steps have disputed, and returns its reason; null if none is needed. */
     public @Nullable String raiseAlarm() {
         return !disputed.isEmpty() && Alarms.raiseDispute(records, disputed, ALARM, now) ? ALARM : null;
+    }
+
+    /**
+     * Returns whether these steps show that the tree lacks commits: a second agent has had an unknown call. A single one may be a stray, and
+     * must not stop other reconcilers.
+     */
+    public boolean showsLostCommits() {
+        return hasSecondWitness;
     }
 
     /** Returns whether the records have all that follows from a statement, so that its agent may get a call. */

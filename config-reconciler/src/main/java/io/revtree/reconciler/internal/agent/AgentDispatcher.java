@@ -260,6 +260,7 @@ public final class AgentDispatcher implements Dispatcher {
         private List<AgentCall> begun = List.of();
         private List<String> unchecked = List.of();
         private @Nullable String alarm;
+        private boolean showsLostCommits;
 
         AgentBatch(List<Consumer<AgentEdit>> sightings, List<Outcome> outcomes, Map<String, WaitingAgent> agents) {
             this.sightings = sightings;
@@ -277,6 +278,7 @@ public final class AgentDispatcher implements Dispatcher {
             AgentEdit steps = edit.agents();
             sightings.forEach(sighting -> sighting.accept(steps));
             alarm = steps.statements().raiseAlarm();
+            showsLostCommits = steps.statements().showsLostCommits();
             results = outcomes.stream().map(outcome -> outcome.edit.test(steps)).toList();
         }
 
@@ -313,6 +315,9 @@ public final class AgentDispatcher implements Dispatcher {
             agents.values().forEach(room::enter);
             for (int i = 0; i < outcomes.size(); i++) {
                 outcomes.get(i).result.complete(results.get(i));
+            }
+            if (showsLostCommits) {
+                ledger.distrustDrivers();
             }
         }
 

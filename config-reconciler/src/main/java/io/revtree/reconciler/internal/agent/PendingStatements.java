@@ -58,6 +58,7 @@ final class PendingStatements {
             StatementCheck.Finding finding = find(mirror, next);
             if (finding != null && isWaiting(next.agent, next.path)) {
                 edits.add(edit -> edit.statements().record(finding, () -> next.agent.targetsIn(edit)));
+                edits.add(edit -> edit.seen(next.path, ledger.clock().instant(), false));
             }
         }
         return edits;
