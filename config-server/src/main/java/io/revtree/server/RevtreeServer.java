@@ -24,8 +24,6 @@ import io.revtree.server.resource.Routes;
 import io.revtree.server.resource.StoreResource;
 import io.revtree.server.resource.WatchResource;
 import io.revtree.server.transport.BodyLimit;
-import io.revtree.server.transport.FirstRequestTimeout;
-import io.revtree.server.transport.Http2Settings;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.MemoryBudget;
 import io.revtree.server.transport.PathPrefix;
@@ -39,13 +37,10 @@ import io.revtree.service.notify.EventOrigin;
 import io.revtree.service.notify.EventReceiver;
 import io.revtree.service.notify.Notifier;
 import io.revtree.service.root.RootService;
-import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUrl;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,12 +54,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.eclipse.jetty.http.UriCompliance;
-import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Handler;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
@@ -165,30 +155,10 @@ public final class RevtreeServer implements AutoCloseable {
         }
     }
 
-    /** Request that a proxy received over TLS. Cookies in the response are for TLS alone. */
-    private static final class RequestOverTls extends Request.Wrapper {
-
-        RequestOverTls(Request request) {
-            super(request);
-        }
-
-        @Override
-        public boolean isSecure() {
-            return true;
-        }
-    }
-
     /** Settings of a server. */
     public static final class Builder {
 
-        private static final long IDLE_MILLIS = TimeUnit.SECONDS.toMillis(30);
         private static final int THREADS_MAX = 250;
-
-        /** Connections that wait to be accepted. With Java's 50, clients that come back at once lose seconds. */
-        private static final int ACCEPT_QUEUE_MAX = 1_024;
-
-        /** Room for a key of the greatest length, with all its characters escaped. */
-        private static final int HEADER_BYTES_MAX = 1 << 15;
 
         private static final Duration PRUNING_INTERVAL = Duration.ofHours(1);
 
@@ -219,7 +189,7 @@ public final class RevtreeServer implements AutoCloseable {
         private int bodyBytesMax = 16 << 20;
         private long heapBytes = Runtime.getRuntime().maxMemory();
         private long memoryWaitMillis = MemoryBudget.WAIT_MILLIS_MAX;
-        private long firstRequestMillis = IDLE_MILLIS;
+        private long firstRequestMillis = ServerPort.IDLE_MILLIS;
         private long bodyBytesPerSecond = BodyLimit.BYTES_PER_SECOND;
         private long stopMillis = TimeUnit.SECONDS.toMillis(30);
         private long stopIdleMillis = TimeUnit.SECONDS.toMillis(1);
@@ -615,25 +585,8 @@ public final class RevtreeServer implements AutoCloseable {
             threads.setDaemon(true);
             Server jetty = new DrainingServer(threads, stopMillis);
 
-            HttpConfiguration http = new HttpConfiguration();
-            http.setSendServerVersion(false);
-            // Paths are taken as they were sent, and Revtree's own rules decide what is valid.
-            http.setUriCompliance(UriCompliance.UNSAFE);
-            http.setHeaderCacheSize(0); // it would take 100 KB for each connection with a second request
-            http.setRequestHeaderSize(HEADER_BYTES_MAX);
-            http.setMaxResponseHeaderSize(HEADER_BYTES_MAX);
-            if (isBehindProxy) {
-                http.addCustomizer((request, headers) -> new RequestOverTls(request));
-            }
-            ServerConnector connector = new ServerConnector(jetty);
-            connector.setConnectionFactories(protocols(http));
-            connector.setHost(address);
-            connector.setPort(port);
-            connector.setAcceptQueueSize(ACCEPT_QUEUE_MAX);
-            connector.setIdleTimeout(IDLE_MILLIS);
-            connector.setShutdownIdleTimeout(stopIdleMillis);
-            connector.addEventListener(new FirstRequestTimeout(connector.getScheduler(), firstRequestMillis));
-            jetty.addConnector(connector);
+            ServerPort listening = new ServerPort(address, port, tls, isBehindProxy);
+            ServerConnector connector = listening.addTo(jetty, firstRequestMillis, stopIdleMillis);
 
             Sessions sessions = new Sessions(
                     new SessionStore(Bridge.CORE.sessions(root), issuerTime),
@@ -675,15 +628,7 @@ public final class RevtreeServer implements AutoCloseable {
             jetty.setHandler(
                     new LastWrite(new GracefulHandler(new PathPrefix(pathPrefix, HttpApi::isOwnPath, protocols))));
             jetty.setErrorHandler(responses::sendError);
-            try {
-                jetty.start();
-            } catch (IOException e) {
-                // Jetty's own message only repeats the address.
-                String reason = e.getCause() instanceof BindException cause ? cause.getMessage() : e.getMessage();
-                throw new IOException("cannot listen at " + connector.getHost() + " port " + port + ": " + reason, e);
-            } catch (Exception e) {
-                throw new IllegalStateException("the server did not start: " + e.getMessage(), e);
-            }
+            listening.start(jetty);
             watches.start(connector.getScheduler(), beatMillis);
             grpc.startHealthWatches(beatMillis);
             notifier.start();
@@ -705,22 +650,12 @@ public final class RevtreeServer implements AutoCloseable {
             } else if (collectsGarbage) {
                 toClose.add(ScheduledPruning.startCollecting(root, PRUNING_INTERVAL));
             }
-            return new RevtreeServer(jetty, toClose, sessions, known, uri(connector), isOpenToOthers);
+            return new RevtreeServer(
+                    jetty, toClose, sessions, known, listening.uri(connector, pathPrefix), isOpenToOthers);
         }
 
         private ScheduledPruning pruning(Duration age) {
             return ScheduledPruning.start(root, () -> Retention.newerThan(age), PRUNING_INTERVAL);
-        }
-
-        private List<ConnectionFactory> protocols(HttpConfiguration http) throws IOException {
-            if (tls == null) {
-                return List.of(new HttpConnectionFactory(http), Http2Settings.withoutTls(http));
-            }
-            try {
-                return tls.protocols(http);
-            } catch (InvalidStoreUrlException e) {
-                throw new IOException(e.getMessage(), e);
-            }
         }
 
         /** Checks the settings of a server that other machines reach. */
@@ -736,12 +671,6 @@ public final class RevtreeServer implements AutoCloseable {
                                 + (isBehindProxy ? " through the proxy" : "")
                                 + ", and everybody could change the tree; leave out --no-login, or add --unsafe if that is meant");
             }
-        }
-
-        private URI uri(ServerConnector connector) {
-            String host = new InetSocketAddress(connector.getHost(), 0).getHostString();
-            return URI.create((tls == null ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host)
-                    + ":" + connector.getLocalPort() + pathPrefix);
         }
     }
 }
