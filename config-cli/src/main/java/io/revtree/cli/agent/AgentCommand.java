@@ -127,8 +127,9 @@ public final class AgentCommand extends Subcommand {
         }
         // The time-outs of a call and of its report limit the wait for the end.
         try (CommandEnd end = new CommandEnd(Integer.MAX_VALUE);
-                WantedFile file =
-                        outFile == null ? null : new WantedFile(outFile, mode == null ? null : mode.permissions());
+                WantedFile file = outFile == null
+                        ? null
+                        : new WantedFile(outFile, mode == null ? null : mode.permissions(), this::log);
                 CallJournal journal = state == null || fallBack.isZero() ? null : new CallJournal(state);
                 LastCall last = new LastCall(isPattern, !command.isEmpty(), this::log)) {
             if (state != null) {
@@ -139,7 +140,7 @@ public final class AgentCommand extends Subcommand {
                 last.keepIn(state, hashed(outPath).toString(), terminal().variable("STATE_DIRECTORY") != null);
             }
             if (file != null) {
-                prepare(file);
+                file.applyMode();
             }
             log("the agent of " + name + " has started for " + path);
             await(
@@ -154,15 +155,6 @@ public final class AgentCommand extends Subcommand {
                     end);
         } catch (IOException e) {
             throw unusable(e);
-        }
-    }
-
-    private void prepare(WantedFile file) throws IOException {
-        if (mode != null) {
-            file.applyMode();
-        } else if (file.locksReadersOut()) {
-            log("after the next call, only its owner can read " + outFile
-                    + "; if another user needs it, give --mode, such as --mode 640");
         }
     }
 

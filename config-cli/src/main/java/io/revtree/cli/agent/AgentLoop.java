@@ -103,7 +103,8 @@ final class AgentLoop {
         if (logged(answer).status() != 200) {
             if (answer.status() == 204 && clock.now().isAfter(asked.plus(PAUSE_FIRST))) {
                 if (driver.hasLostFile() && !hasToldOfLostFile) {
-                    log.accept("the file is missing, and no call comes; check the path, and revtree status --pending");
+                    log.accept(
+                            "the file is missing, and no call comes; unless revtree status --pending shows a failure or a hold, check the path");
                 }
                 hasToldOfLostFile = driver.hasLostFile();
                 return 0;

@@ -29,8 +29,12 @@ record FileAccess(String owner, String group, Set<PosixFilePermission> mode) {
         return new FileAccess(parts[0], parts[1], PosixFilePermissions.fromString(parts[2]));
     }
 
+    String owners() {
+        return owner + ":" + group;
+    }
+
     String text() {
-        return owner + ":" + group + ":" + PosixFilePermissions.toString(mode) + "\n";
+        return owners() + ":" + PosixFilePermissions.toString(mode) + "\n";
     }
 
     FileAccess withMode(Set<PosixFilePermission> other) {
@@ -57,7 +61,7 @@ record FileAccess(String owner, String group, Set<PosixFilePermission> mode) {
             DurableFiles.attributes(draft).setOwner(names.lookupPrincipalByName(owner));
         } catch (FileSystemException | UserPrincipalNotFoundException e) {
             throw new CommandFault(
-                    file + " cannot keep its owner and group, " + owner + ":" + group
+                    file + " cannot keep its owner and group, " + owners()
                             + "; run the agent as root, or as that user and in that group",
                     e);
         }

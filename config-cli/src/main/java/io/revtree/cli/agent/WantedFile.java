@@ -17,10 +17,11 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The file of {@code --out}. While a program tries a new one, the old one lies beside it, where it survives a kill. Not thread-safe. */
@@ -30,6 +31,7 @@ final class WantedFile implements AutoCloseable {
 
     private final Path named;
     private final Format format;
+    private final Consumer<String> log;
     private final boolean isForeign;
 
     /** The last known owners, and the last given mode. A note beside the file keeps them, in case the file or the option goes missing. */
@@ -41,7 +43,8 @@ final class WantedFile implements AutoCloseable {
     private FileChannel lock;
 
     /** @param mode null for the last given one */
-    WantedFile(Path path, @Nullable Set<PosixFilePermission> mode) throws IOException {
+    WantedFile(Path path, @Nullable Set<PosixFilePermission> mode, Consumer<String> log) throws IOException {
+        this.log = log;
         this.named = path.toAbsolutePath();
         this.format = Format.ofFile(path.toString());
         this.file = resolve();
@@ -86,9 +89,12 @@ final class WantedFile implements AutoCloseable {
         }
     }
 
-    /** Gives an existing file its mode, since a new option causes no call. */
+    /** Gives an existing file its mode, since a new option causes no call. Only a call, which can be undone, locks readers out. */
     void applyMode() throws IOException {
-        if (Files.exists(file)) {
+        String warning = lockOutWarning();
+        if (warning != null) {
+            log.accept(warning);
+        } else if (Files.exists(file) && !access.mode().equals(DurableFiles.PRIVATE)) {
             DurableFiles.setMode(file, access.mode());
         }
     }
@@ -96,7 +102,12 @@ final class WantedFile implements AutoCloseable {
     /** Remembers the present owners. A private file of the agent's own needs no note. */
     void noteAccess() {
         try {
+            FileAccess before = access;
             access = access.withOwnersOf(file);
+            if (!before.owner().isEmpty() && !before.equals(access)) {
+                log.accept(named + " belongs to " + access.owners() + " instead of " + before.owners()
+                        + ", and calls keep that; if its reader is locked out, run chown");
+            }
             if (access.equals(FileAccess.PRIVATE.withOwnersOf(DurableFiles.beside(file, "lock")))) {
                 DurableFiles.delete(note());
             } else if (!access.equals(FileAccess.read(note()))) {
@@ -111,12 +122,20 @@ final class WantedFile implements AutoCloseable {
         return DurableFiles.beside(file, "access");
     }
 
-    /** Returns whether others than its owner may read the file, but only until the next call. */
-    boolean locksReadersOut() throws IOException {
-        return access.mode().equals(DurableFiles.PRIVATE)
-                && !Collections.disjoint(
-                        DurableFiles.mode(file),
-                        Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ));
+    /** Returns a warning if some users may read the file only until the next call; otherwise null. */
+    private @Nullable String lockOutWarning() throws IOException {
+        Set<PosixFilePermission> present = DurableFiles.mode(file);
+        if (Stream.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ)
+                .filter(present::contains)
+                .allMatch(access.mode()::contains)) {
+            return null;
+        }
+        return access.mode().contains(PosixFilePermission.GROUP_READ)
+                ? "after the next call, only its owner and group, "
+                        + access.withOwnersOf(file).owners() + ", can read " + named
+                        + "; if another user needs it, run chgrp"
+                : "after the next call, only its owner can read " + named
+                        + "; if another user needs it, give --mode, such as --mode 640";
     }
 
     /** Returns whether the file was there before any agent, as that of a package or an image is. */

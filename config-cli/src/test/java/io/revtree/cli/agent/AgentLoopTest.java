@@ -206,7 +206,7 @@ class AgentLoopTest {
                 "http://127.0.0.1:" + server.getAddress().getPort(),
                 () -> "token",
                 new CallRequest("web", "/hosts/a", FALL_BACK, false, true));
-        try (WantedFile file = new WantedFile(out(), DurableFiles.PRIVATE);
+        try (WantedFile file = new WantedFile(out(), DurableFiles.PRIVATE, log::add);
                 CallJournal journal = new CallJournal(folder);
                 LastCall last = new LastCall(false, hasProgram, log::add)) {
             last.keepIn(folder, "out", true);
@@ -391,7 +391,7 @@ class AgentLoopTest {
     @Test
     void theFileOfAKilledAgentIsPutBackButNotThatOfARunningOne() throws Exception {
         Files.writeString(out(), "old");
-        try (WantedFile other = new WantedFile(out(), DurableFiles.PRIVATE)) {
+        try (WantedFile other = new WantedFile(out(), DurableFiles.PRIVATE, log::add)) {
             call(() -> 0);
             other.backUp(calls.remove());
             other.write(new JsonPrimitive(7));

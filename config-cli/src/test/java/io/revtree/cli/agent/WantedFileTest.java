@@ -12,6 +12,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -25,6 +27,8 @@ class WantedFileTest {
 
     @TempDir
     private Path folder;
+
+    private final List<String> log = new ArrayList<>();
 
     private static ProgramExit apply(WantedFile file, int wanted, LocalDriver.Runner program)
             throws InterruptedException {
@@ -46,7 +50,7 @@ class WantedFileTest {
     @Test
     void aSwitchedLinkIsNoticedAndFollowed() throws Exception {
         Path name = deploy("r1");
-        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
+        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE, log::add)) {
             apply(file, 1, SUCCESS);
             String written = file.digest();
             deploy("r2");
@@ -69,7 +73,7 @@ class WantedFileTest {
     void linksToAMissingFileStayAlsoAfterAFailure() throws Exception {
         Files.createSymbolicLink(Files.createDirectory(folder.resolve("data")).resolve("b.json"), Path.of("c.json"));
         Path name = Files.createSymbolicLink(folder.resolve("a.json"), Path.of("data/b.json"));
-        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
+        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE, log::add)) {
             apply(file, 1, (input, timeout) -> new ProgramExit(1, ""));
             apply(file, 2, SUCCESS);
         }
@@ -87,7 +91,7 @@ class WantedFileTest {
         }
         Map<String, Object> owners = Files.readAttributes(name, "unix:uid,gid");
         try (WantedFile file =
-                new WantedFile(name, new FileMode.Octal().convert("0640").permissions())) {
+                new WantedFile(name, new FileMode.Octal().convert("0640").permissions(), log::add)) {
             apply(file, 1, SUCCESS);
             apply(file, 2, (input, timeout) -> new ProgramExit(1, ""));
         }
@@ -95,7 +99,7 @@ class WantedFileTest {
         assertThat(name).hasContent("1");
         assertThat(Files.readAttributes(name, "unix:uid,gid")).isEqualTo(owners);
         Files.delete(name);
-        try (WantedFile restarted = new WantedFile(name, null)) {
+        try (WantedFile restarted = new WantedFile(name, null, log::add)) {
             apply(restarted, 3, SUCCESS);
         }
 
@@ -106,7 +110,7 @@ class WantedFileTest {
 
     @Test
     void aFailureWithAnEqualContentNeedsAReloadToo() throws Exception {
-        try (WantedFile file = new WantedFile(Files.writeString(folder.resolve("a.json"), "1\n"), null)) {
+        try (WantedFile file = new WantedFile(Files.writeString(folder.resolve("a.json"), "1\n"), null, log::add)) {
             var call = JsonParser.parseString("{removed: false, timeout: 30, wanted: 1}")
                     .getAsJsonObject();
 
@@ -120,7 +124,7 @@ class WantedFileTest {
     @Test
     void aRefusedRenameNamesMountsAndLeavesNoFiles() throws Exception {
         Path name = folder.resolve("a.json");
-        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
+        try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE, log::add)) {
             file.backUp(new JsonObject());
             Files.createDirectory(name); // refuses it as a mount does, which would need privileges
             assertThatThrownBy(() -> file.write(new JsonPrimitive(1)))
@@ -134,5 +138,33 @@ class WantedFileTest {
     void aFaultHasItsReason() {
         assertThat(DurableFiles.describe(new AccessDeniedException("/home/.local")))
                 .isEqualTo("cannot use /home/.local (permission denied)");
+    }
+
+    @Test
+    void aStartLetsReadersInButLocksNoneOut() throws Exception {
+        Path name = Files.writeString(folder.resolve("a.json"), "old");
+        Files.setPosixFilePermissions(name, DurableFiles.PRIVATE);
+        for (String mode : List.of("rw-r--r--", "rw-r-----")) {
+            try (WantedFile file = new WantedFile(name, PosixFilePermissions.fromString(mode), log::add)) {
+                file.applyMode();
+                apply(file, 1, (input, timeout) -> new ProgramExit(1, ""));
+            }
+        }
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(name)))
+                .isEqualTo("rw-r--r--");
+        assertThat(log).singleElement().asString().contains("only its owner and group", "chgrp");
+    }
+
+    @Test
+    void aLostGroupIsLoggedOnce() throws Exception {
+        Path name = Files.writeString(folder.resolve("a.json"), "old");
+        Files.writeString(DurableFiles.beside(name, "access"), "shop:shop:rw-r-----");
+        try (WantedFile file = new WantedFile(name, null, log::add)) {
+            file.noteAccess();
+            file.noteAccess();
+        }
+
+        assertThat(log).singleElement().asString().contains("instead of shop:shop");
     }
 }
