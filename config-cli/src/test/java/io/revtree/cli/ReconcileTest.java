@@ -655,7 +655,13 @@ class ReconcileTest {
                             "reconcile", "push", "/adapters/*", "--pause-after", "1", "--store", url, "--", "true")
                     .start();
             try (BufferedReader log = push.errorReader(StandardCharsets.UTF_8)) {
-                assertThat(log.readLine()).matches("\\S+ INFO Reconciler push: .*");
+                assertThat(log.readLine()).matches("\\S+ INFO Reconciler push: .*NO IDENTITY.*");
+                assertThat(log.lines()
+                                .filter(line -> line.contains("started"))
+                                .findFirst()
+                                .orElseThrow())
+                        .contains(" of http://")
+                        .doesNotContain(token);
             } finally {
                 push.destroyForcibly().waitFor();
             }

@@ -72,7 +72,7 @@ public final class CopyCommand extends Subcommand {
             if (!isBackup) {
                 noteWriters(source, target, terminal);
             }
-            noteReconcilers(target, terminal);
+            noteReconcilers(target, isBackup, terminal);
             noteUnconfirmed(target, terminal);
         }
     }
@@ -103,11 +103,15 @@ public final class CopyCommand extends Subcommand {
     }
 
     /** Tells which reconcilers the copy has. Their leases are not copied, and so they are paused. */
-    private static void noteReconcilers(KvStore copy, Terminal terminal) {
+    private static void noteReconcilers(KvStore copy, boolean isBackup, Terminal terminal) {
         List<String> names = StoredRefs.reconcilers(copy);
         if (!names.isEmpty()) {
-            terminal.errorLine("revtree: in the copy, these reconcilers are paused with all targets due: "
-                    + String.join(", ", names) + "; revtree resume NAME there lets one call its devices");
+            terminal.errorLine(
+                    "revtree: in the copy, these reconcilers are paused with all targets due: "
+                            + String.join(", ", names) + "; revtree resume NAME there lets one call its devices"
+                            + (isBackup
+                                    ? ""
+                                    : ". Run revtree pause NAME on the old tree first, or a program with its URL drives them too"));
         }
     }
 }

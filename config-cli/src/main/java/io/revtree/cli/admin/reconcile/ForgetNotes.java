@@ -33,7 +33,7 @@ record ForgetNotes(ReconcilerStatus status) {
                 + " has "
                 + Text.count(held, "target", "targets")
                 + " waiting. This deletes its halts, pauses and waves: a new reconciler sends the"
-                + " present values, held ones too, and makes no pending removal. To change its options, run revtree reconcile with them instead";
+                + " present values, held ones too, and makes no pending removal. A change of options needs no --forget";
     }
 
     /** Returns the arguments that create it again. */

@@ -11,6 +11,7 @@ import io.revtree.cli.command.OpenTree;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
@@ -21,6 +22,7 @@ import io.revtree.service.TreeState;
 import io.revtree.service.root.RootService;
 import io.revtree.service.text.Text;
 import io.revtree.status.Reconcilers;
+import io.revtree.store.StoreUrl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -244,7 +246,8 @@ public final class ReconcileCommand extends ServiceCommand {
             waves.applyTo(builder, environment);
             try (Reconciler reconciler = builder.start(calls.driver(program, options.absentExit()));
                     Registration unused = monitoring == null ? null : monitoring.watch(root, reconciler)) {
-                log("started for " + targets + " on the branch " + root.name()
+                log("started for " + targets + " on the branch " + root.name() + " of " + StoreUrl.parse(store.url())
+                        + " at " + CommitLines.shortId(root.head().commit())
                         + (monitoring == null ? "" : ", with metrics and health at port " + monitoring.port()));
                 if (keyring == null
                         && !options.isSealed()

@@ -236,6 +236,12 @@ public final class Ledger {
         if (change.get() != null) {
             LOG.warn("Reconciler {}: {}", name, change.get());
         }
+        // The identity is stored, so a command line can lack it unnoticed until its reconciler is created anew.
+        if (stored == null && !subject.hasAgents() && !policy.decidesIdentity()) {
+            LOG.info(
+                    "Reconciler {}: it is new, and has NO IDENTITY. If its driver finds a device by a field, give --identity FIELD, or replacing a node wipes its device",
+                    name);
+        }
     }
 
     /** Registers a callback for signs that the branch or the records have changed. It must be quick. */

@@ -66,6 +66,11 @@ public final class RolloutPolicy {
         return reads;
     }
 
+    /** Returns whether an identity, or {@code none}, was given. */
+    boolean decidesIdentity() {
+        return !identity.isEmpty();
+    }
+
     public boolean hasIdentity() {
         return !identity.isEmpty() && !identity.equals(NONE);
     }

@@ -28,7 +28,7 @@ public final class StatementCheck {
         TWO_AGENTS(
                 "two agents serve this target, and each call reaches only one; stop the other, and run revtree retry"),
         UNKNOWN_CALL(
-                "held, since the agent has had a call that this tree does not know, as after a restore or with a wrong store; if the tree is right, run revtree retry");
+                "held, since the agent has had a call that this tree does not know, as after a restore or with a wrong store; if the tree is right, run revtree retry, after a restore also for the reconcilers with drivers");
 
         final String text;
 
