@@ -100,9 +100,8 @@ final class DataShape {
             }
             member(name).add(value, source, depth + 1);
         });
-        if (LikelySecrets.isSecretVariable(object)) {
-            member("value").traits.add(ValueTrait.SECRET);
-        }
+        LikelySecrets.markByContent(
+                this, name -> object.get(name) instanceof JsonPrimitive scalar ? scalar.getAsString() : null);
     }
 
     private static boolean isUnique(String name, JsonArray list) {
@@ -134,7 +133,7 @@ final class DataShape {
             return members.computeIfAbsent(name, unused -> new DataShape());
         }
         DataShape all = becomeMap();
-        if (LikelySecrets.isSecretName(name)) {
+        if (!has(ValueTrait.JUDGED) && LikelySecrets.isSecretName(name)) {
             all.traits.add(ValueTrait.SECRET);
         }
         return all;

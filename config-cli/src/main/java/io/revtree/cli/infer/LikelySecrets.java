@@ -1,5 +1,8 @@
 package io.revtree.cli.infer;
 
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -57,15 +60,11 @@ final class LikelySecrets {
                 || (text.contains("://") && URL_WITH_PASSWORD.matcher(text).find());
     }
 
-    /** Returns whether an object is like <code>{name: DB_PASSWORD, value: …}</code>. */
-    static boolean isSecretVariable(JsonObject object) {
-        return object.has("value")
-                && object.get(object.has("name") ? "name" : "key") instanceof JsonPrimitive name
-                && isSecretName(name.getAsString());
-    }
+
 
     /** Gives the likely secrets in a shape the trait {@link ValueTrait#SECRET}. */
     static void mark(DataShape shape, DataPlace place) {
+        shape.traits.add(ValueTrait.JUDGED);
         shape.members.forEach((name, member) -> {
             DataPlace inner = place.member(name);
             if (isSecretName(name) || isSecretIn(shape, place, inner.name(), member)) {
@@ -128,4 +127,27 @@ final class LikelySecrets {
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
     }
+
+
+    /** Adds the traits of a text to those of its place. */
+    static void collect(String text, Set<ValueTrait> traits) {
+        traits.add(ValueTrait.TEXT);
+        if (isSecretText(text)) {
+            traits.add(ValueTrait.SECRET);
+        }
+    }
+
+    /**
+     * Marks the members that the content of one object shows to be secrets, as in <code>{name: DB_PASSWORD, value: …}</code>.
+     *
+     * @param shape the shape to which the object was added
+     * @param scalars returns a scalar member of the object as a text; null for other names
+     */
+    static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
+        String value = scalars.apply("value");
+        if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && isSecretName(name))) {
+            shape.member("value").traits.add(ValueTrait.SECRET);
+        }
+    }
+
 }

@@ -87,6 +87,7 @@ final class TableShape {
                 .map(row -> row.cell(position))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
+        column.count = cells.size();
         boolean isNumber = cells.stream().allMatch(INTEGER.asMatchPredicate())
                 || cells.stream().allMatch(DECIMAL.asMatchPredicate());
         if (cells.isEmpty()) {

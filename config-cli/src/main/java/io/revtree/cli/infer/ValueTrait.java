@@ -32,6 +32,14 @@ enum ValueTrait {
     TEXT_NAMES,
     /** An object whose members are columns of a table, and so never a map. */
     COLUMNS,
+    /** A text that cannot be a secret: a public key, or a placeholder for a variable. */
+    PUBLIC,
+    /** A text of lower-case words, which may be the name of a secret. */
+    WORDS,
+    /** A text that is neither empty, {@link #PUBLIC} nor {@link #WORDS}. */
+    OPAQUE,
+    /** An object whose members have been searched for secrets. */
+    JUDGED,
     /** A value that is a likely secret, whatever its name. */
     SECRET;
 
@@ -64,7 +72,7 @@ enum ValueTrait {
         } else if (typed.isNumber()) {
             traits.addAll(ofNumber(typed.getAsString()));
         } else {
-            traits.addAll(LikelySecrets.isSecretText(typed.getAsString()) ? Set.of(TEXT, SECRET) : Set.of(TEXT));
+            LikelySecrets.collect(typed.getAsString(), traits);
         }
     }
 

@@ -1,0 +1,122 @@
+package io.revtree.cli.infer;
+
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Set;
+import io.revtree.service.request.Edit;
+import java.util.stream.Collectors;
+import io.revtree.Schema;
+import java.util.Objects;
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.service.request.Patch;
+import java.util.List;
+import java.util.LinkedHashMap;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.LinkedHashSet;
+import io.revtree.internal.proto.json.JsonCodec;
+import com.google.protobuf.Message;
+/** The search of an import for likely secrets that the schema does not mark. It judges each name once, however many nodes have it. */
+public final class UnmarkedSecrets {
+    private static final int PLACES_SHOWN_MAX = 5;
+
+    private final Schema schema;
+    private final Map<Descriptor, DataShape> shapes = new LinkedHashMap<>();
+
+    private UnmarkedSecrets(Schema schema) {
+        this.schema = schema;
+    }
+
+    /** Returns a warning that names the places of the likely secrets in some edits, but no values; none if there are no such places. */
+    public static List<String> warnings(List<Edit> edits, Schema schema) {
+        UnmarkedSecrets search = new UnmarkedSecrets(schema);
+        for (Edit edit : edits) {
+            nodes(edit).forEach(node -> search.add(node, search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
+        }
+        Set<String> places = new LinkedHashSet<>();
+        search.shapes.forEach((type, shape) -> {
+            DataPlace place = new DataPlace("", List.of(InferredNames.snake(type.getName())), "");
+            LikelySecrets.mark(shape, place);
+            collect(shape, place, places);
+        });
+        int more = places.size() - PLACES_SHOWN_MAX;
+        return places.isEmpty() ? List.of() : List.of("likely secrets are not marked, so the history keeps them in plain text: "
+                + places.stream().limit(PLACES_SHOWN_MAX).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "")
+                + "; mark their fields with schema --secret, and replace those that were committed");
+    }
+
+    private static List<Message> nodes(Edit edit) {
+        if (edit instanceof Edit.Put put) {
+            return List.of(put.value());
+        } else if (edit instanceof Edit.Add add) {
+            return List.of(add.value());
+        } else if (edit instanceof Edit.Update update && update.patch() instanceof Patch.Fields fields) {
+            return List.of(fields.values());
+        }
+        return edit instanceof Edit.PutChildren all ? all.children() : List.of();
+    }
+
+    private void add(Object value, DataShape shape) {
+        if (value instanceof Message message) {
+            addMessage(message, shape);
+        } else if (value instanceof List<?> list) {
+            shape.traits.add(ValueTrait.LIST);
+            DataShape elements = Objects.requireNonNullElseGet(shape.elements, DataShape::new);
+            shape.elements = elements;
+            list.forEach(element -> add(element, elements));
+        } else if (value instanceof String text && !text.isEmpty()) {
+            LikelySecrets.collect(text, shape.traits);
+        }
+    }
+
+    private void addMessage(Message message, DataShape shape) {
+        boolean hasNames = JsonCodec.hasFieldsAsMembers(message.getDescriptorForType());
+        Map<String, Object> members = new LinkedHashMap<>();
+        message.getAllFields().forEach((field, value) -> {
+            if (schema.isSecret(field)) {
+                return;
+            }
+            if (field.isMapField()) {
+                addMembers(entries(field, (List<?>) value), hasNames ? shape.member(field.getName()) : shape);
+            } else if (hasNames) {
+                members.put(field.getName(), value);
+            } else {
+                add(value, shape); // free JSON or a wrapper
+            }
+        });
+        if (hasNames) {
+            addMembers(members, shape);
+        }
+    }
+
+    private static Map<String, Object> entries(FieldDescriptor map, List<?> entries) {
+        List<FieldDescriptor> parts = map.getMessageType().getFields();
+        Map<String, Object> members = new LinkedHashMap<>();
+        for (Object each : entries) {
+            Message entry = (Message) each;
+            members.put(entry.getField(parts.get(0)).toString(), entry.getField(parts.get(1)));
+        }
+        return members;
+    }
+
+    private void addMembers(Map<String, Object> members, DataShape shape) {
+        shape.traits.add(ValueTrait.OBJECT);
+        members.forEach((name, value) -> add(value, shape.member(name)));
+        LikelySecrets.markByContent(shape, name -> textOf(members.get(name)));
+    }
+
+    private static @Nullable String textOf(@Nullable Object value) {
+        if (value instanceof Message free && free.getDescriptorForType().getFullName().equals("google.protobuf.Value")) {
+            return (String) free.getField(free.getDescriptorForType().findFieldByName("string_value"));
+        }
+        return value instanceof String text ? text : null;
+    }
+
+    private static void collect(DataShape shape, DataPlace place, Set<String> places) {
+        if (shape.has(ValueTrait.SECRET) && shape.has(ValueTrait.TEXT)) {
+            places.add(place.path());
+        }
+        shape.members.forEach((name, member) -> collect(member, place.member(name), places));
+        shape.items().forEach(item -> collect(item, place.item(), places));
+    }
+}
