@@ -408,4 +408,31 @@ class TablesTest {
                 .doesNotContain("77");
         assertThat(load("name,password,serial_no\nc,x,1,\nd,x,2,").err()).doesNotContain("more cells");
     }
+
+
+    @Test
+    void aNumberDoesNotLoseZerosInSilence() {
+        assertThat(load("name,vlan,power\na,0123,-01.5").err()).contains("stdin:2:2: vlan: 0123 would lose", "stdin:2:3:", "2 errors");
+        assertThat(load("name,vlan,power\na,0,1.10\nb,10,2.50").err()).containsOnlyOnce("final zero").contains("stdin:2:3: power");
+    }
+
+
+
+    @Test
+    void theWordNullInATextGetsAWarning() {
+        assertThat(load("name,serial_no,vlan\na,null,null").err()).containsOnlyOnce("gets the text \"null\"");
+    }
+
+    @Test
+    void theAdviceForAListIsACell() {
+        assertThat(load("name,tags\na,\"red, blue\"").err()).contains("[\"red\",\"blue\"]").doesNotContain("tags=");
+    }
+
+    @Test
+    void rowNumbersAndACountOfRowsAreSkipped() {
+        assertThat(load(",name,vlan\n0,a,1\n1,b,2").err()).contains("column 1 numbers the rows");
+        assertThat(load("name,vlan\nc,3\n(1 row)").err()).contains("row 3 counts the rows");
+        assertThat(export("/devs/*")).isEqualTo("name,vlan\na,1\nb,2\nc,3\n");
+    }
+
 }

@@ -1,5 +1,7 @@
 package io.revtree.cli.infer;
 
+import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import java.util.function.Function;
@@ -22,52 +24,68 @@ import java.util.stream.Collectors;
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
     private static final Pattern SECRET = Pattern.compile(
-            "(password|passwd|passphrase|passcode|secret|token|credential|psk|(?<!by|com|sur|multi|over)pass|pwd?|(^|_)pin"
-                    + "|(api|app|access|account|auth|authentication|client|data|encryption|licen[cs]e|master|md5|priv|private|radius|secret|shared|signing|ssh|tacacs|tls|wpa)_?key"
-                    + "|key_string|key_?(file)?_content|(snmp|ro|rw|read|write)_community|community_string)s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
+            "(password|passwd|passphrase|passcode|secret|token|credential|psk|(?<!by|com|sur|multi|over)pass|pwd?"
+                    + "|(^|_)pin|^(proxy_|http_)?authorization"
+                    + "|(api|app|access|account|admin|auth|authentication|client|data|deploy|encryption|hmac|integration|jwt|licen[cs]e|master|md5"
+                    + "|ntp|pass|priv|private|radius|routing|secret|server|service|session|shared|signing|ssh|ssl|tacacs|tls|user|wep|wifi|wireless|wlan|wpa)_?key"
+                    + "|web_?hook_ur[il]|slack_(api_)?url|key_(string|value)|key_?(file)?_content|(snmp|ro|rw|read|write)_community|community_string)"
+                    + "s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
+
+    /** A part of each name of a secret, which is much quicker to look for. */
+    private static final List<String> STEMS = List.of("pass", "secret", "token", "cred", "psk", "pw", "pin", "auth", "key", "hook", "slack", "community");
 
     /** Names of references to secrets, and of settings for them. */
     private static final Pattern REFERENCE =
-            Pattern.compile("(^|_)(existing|pull|from|public|max|min|num|no|use|proxy_pass$)(_|$)");
+            Pattern.compile("(^|_)(existing|pull|from|public|pub|authorized|max|min|num|no|use|allow|gpio|proxy_pass$"
+ + "|(led|reset|relay|button|power|data|clk|cs|sda|scl|rx|tx|input|output|cpu|apt|version)_pins?)(_|$)");
+
+    /** Names that tell the content of a secret which is kept elsewhere, as in Kubernetes. */
+    private static final Pattern NAMED_SECRET = Pattern.compile(
+            "(^|_)(env|var|tls|ca|cert|certificate|config|configuration|script|file|key|password|credential|jks|\\w*store)s?_secret$");
 
     private static final Pattern GROUP =
             Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|string_data|secret_env|env_(\\w+_)?secret)$");
-    private static final Pattern SETTING = Pattern.compile("(user)?name|namespace|type|file|path|id|provider");
+    private static final Pattern SETTING = Pattern.compile("(user)?name|namespace|type|file|path|id|provider|source|target|mode");
 
-    /** Owners of a member {@code key} that is the name of something. */
+    /** Owners of a member {@code key} that is the name of something, or public. */
     private static final Pattern KEY_OWNER =
-            Pattern.compile("existing|(^|_)(ref|label|tag|selector|toleration|taint|expression)s?$");
+            Pattern.compile("existing|public|authorized|(^|_)(ref|label|tag|selector|toleration|taint|expression)s?$");
 
     private static final Set<String> BESIDE_PLAIN_KEY = Set.of("value", "values", "operator", "effect", "path");
-    /** The beginning of a variable or an option with its value, as in {@code DB_PASSWORD=x}. */
-    private static final Pattern VARIABLE = Pattern.compile("([\\w.-]{1,100}+)=.");
-
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/:@\\s]*+:[^/@\\s]++@");
-    private static final Pattern PASSWORD_HASH = Pattern.compile("\\$([15689y]|2[aby]|argon2\\w+)\\$");
 
     private LikelySecrets() {}
 
     static boolean isSecretName(String name) {
+        if (STEMS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::contains)) {
+            return false;
+        }
         String snake = InferredNames.snake(name);
         return SECRET.matcher(snake).find() && !REFERENCE.matcher(snake).find();
     }
 
-    static boolean isSecretText(String text) {
-        Matcher variable = VARIABLE.matcher(text);
-        return text.contains("PRIVATE KEY-----")
-                || (variable.lookingAt() && isSecretName(variable.group(1)))
-                || (text.startsWith("$") && PASSWORD_HASH.matcher(text).lookingAt())
-                || (text.contains("://") && URL_WITH_PASSWORD.matcher(text).find());
+    /**
+     * Marks the members that the content of one object shows to be secrets, as in <code>{name: DB_PASSWORD, value: …}</code>.
+     *
+     * @param shape the shape to which the object was added
+     * @param scalars returns a scalar member of the object as a text; null for other names
+     */
+    static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
+        String value = scalars.apply("value");
+        if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) {
+            shape.member("value").traits.add(ValueTrait.SECRET);
+        }
+        DataShape data = shape.members.get("data");
+        if (data != null && "Secret".equals(scalars.apply("kind"))) {
+            markScalars(data.becomeMap());
+        }
     }
-
-
 
     /** Gives the likely secrets in a shape the trait {@link ValueTrait#SECRET}. */
     static void mark(DataShape shape, DataPlace place) {
         shape.traits.add(ValueTrait.JUDGED);
         shape.members.forEach((name, member) -> {
             DataPlace inner = place.member(name);
-            if (isSecretName(name) || isSecretIn(shape, place, inner.name(), member)) {
+            if ((isSecretName(name) || isSecretIn(shape, place, inner.name(), member)) && !namesSecrets(inner.name(), member)) {
                 markScalars(member);
             }
             mark(member, inner);
@@ -75,14 +93,23 @@ final class LikelySecrets {
         shape.items().forEach(item -> mark(item, place.item()));
     }
 
+    /** Returns whether a member has the names of secrets, as in {@code tlsSecret: web-tls} and {@code secrets: [db-password]}. */
+    private static boolean namesSecrets(String name, DataShape member) {
+        DataShape values = Objects.requireNonNullElse(member.elements, member);
+        return !values.has(ValueTrait.OPAQUE) && !hasNumbers(values)
+                && ((name.equals("secrets") && member.has(ValueTrait.LIST)) || NAMED_SECRET.matcher(name).find());
+    }
+
     private static void markScalars(DataShape shape) {
-        if (shape.kinds().isEmpty()
-                || shape.has(ValueTrait.TEXT)
-                || shape.has(ValueTrait.NUMBER)
-                || shape.has(ValueTrait.AMBIGUOUS)) {
+        boolean isPublic = shape.has(ValueTrait.PUBLIC) && !shape.has(ValueTrait.WORDS) && !shape.has(ValueTrait.OPAQUE);
+        if (shape.kinds().isEmpty() || (shape.has(ValueTrait.TEXT) && !isPublic) || hasNumbers(shape)) {
             shape.traits.add(ValueTrait.SECRET);
         }
         shape.items().forEach(LikelySecrets::markScalars);
+    }
+
+    private static boolean hasNumbers(DataShape shape) {
+        return shape.has(ValueTrait.NUMBER) || shape.has(ValueTrait.AMBIGUOUS);
     }
 
     /** Returns whether the object around a member makes it a secret. */
@@ -97,6 +124,8 @@ final class LikelySecrets {
                 (member.has(ValueTrait.TEXT) || member.has(ValueTrait.AMBIGUOUS) || isSecretName(parent))
                         && !KEY_OWNER.matcher(parent).find()
                         && BESIDE_PLAIN_KEY.stream().noneMatch(owner.members::containsKey);
+            case "private", "shared", "preshared" -> InferredNames.lastWord(parent).matches("keys?|keypair");
+            case "url", "api_url" -> InferredNames.noun(parent).matches("slack|webhook");
             case "value", "hash", "data" -> isSecretName(parent);
             case "community", "communities" -> isSnmp;
             case "name" -> isSnmp && parent.endsWith("community");
@@ -128,26 +157,5 @@ final class LikelySecrets {
                 .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
     }
 
-
-    /** Adds the traits of a text to those of its place. */
-    static void collect(String text, Set<ValueTrait> traits) {
-        traits.add(ValueTrait.TEXT);
-        if (isSecretText(text)) {
-            traits.add(ValueTrait.SECRET);
-        }
-    }
-
-    /**
-     * Marks the members that the content of one object shows to be secrets, as in <code>{name: DB_PASSWORD, value: …}</code>.
-     *
-     * @param shape the shape to which the object was added
-     * @param scalars returns a scalar member of the object as a text; null for other names
-     */
-    static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
-        String value = scalars.apply("value");
-        if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && isSecretName(name))) {
-            shape.member("value").traits.add(ValueTrait.SECRET);
-        }
-    }
 
 }

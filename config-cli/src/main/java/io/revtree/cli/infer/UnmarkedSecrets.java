@@ -65,7 +65,7 @@ public final class UnmarkedSecrets {
             shape.elements = elements;
             list.forEach(element -> add(element, elements));
         } else if (value instanceof String text && !text.isEmpty()) {
-            LikelySecrets.collect(text, shape.traits);
+            SecretTexts.collect(text, shape.traits);
         }
     }
 

@@ -72,7 +72,7 @@ enum ValueTrait {
         } else if (typed.isNumber()) {
             traits.addAll(ofNumber(typed.getAsString()));
         } else {
-            LikelySecrets.collect(typed.getAsString(), traits);
+            SecretTexts.collect(typed.getAsString(), traits);
         }
     }
 

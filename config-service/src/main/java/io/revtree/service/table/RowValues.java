@@ -1,5 +1,7 @@
 package io.revtree.service.table;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Schema;
@@ -26,7 +28,8 @@ final class RowValues {
     private final Set<FieldDescriptor> repeated = new LinkedHashSet<>();
     private final Set<FieldDescriptor> changed = new LinkedHashSet<>();
     private final OneofMembers oneofs = new OneofMembers();
-    private int filled;
+    private final Map<TableColumn, String> doubts = new LinkedHashMap<>();
+private int filled;
     private int overwritten;
 
     RowValues(Schema schema, Message node, boolean mayQuote) {
@@ -66,6 +69,8 @@ final class RowValues {
             set(node, plain, value);
         }
         changed.addAll(outermost);
+String doubt = place.isSecret() ? null : Cells.doubt(cell, value);
+if (doubt != null) { doubts.put(column, doubt); }
         if (place.value() == null) {
             filled++;
         } else {
@@ -96,7 +101,10 @@ final class RowValues {
         return node.buildPartial();
     }
 
-    /** Returns the number of unset places that have got a value. */
+    /** Returns the warnings about the cells that have changed a value. */
+Map<TableColumn, String> doubts() { return doubts; }
+
+/** Returns the number of unset places that have got a value. */
     int filled() {
         return filled;
     }

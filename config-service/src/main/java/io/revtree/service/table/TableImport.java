@@ -1,5 +1,6 @@
 package io.revtree.service.table;
 
+import java.util.TreeMap;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -51,7 +52,8 @@ public final class TableImport {
     private final TableHeader header;
     private final @Nullable RowPaths paths;
     private final List<Edit> edits = new ArrayList<>();
-    private int added;
+    private final Map<Integer, String> warnings = new TreeMap<>();
+private int added;
     private int filled;
     private int overwritten;
 
@@ -144,7 +146,10 @@ public final class TableImport {
         return edits;
     }
 
-    /** Returns the effect of the edits in words. */
+    /** Returns the doubts about the values of the {@link #edits}: the first of each column. */
+public List<String> warnings() { return List.copyOf(warnings.values()); }
+
+/** Returns the effect of the edits in words. */
     public String summary() {
         return Text.count(table.rows().size(), "row", "rows") + ": " + Text.count(added, "node", "nodes") + " added, "
                 + Text.count(overwritten, "value", "values") + " overwritten, " + filled + " newly set";
@@ -207,7 +212,8 @@ public final class TableImport {
         ConfigPath path = node.path();
         Row row = Objects.requireNonNull(named.rowOf(path));
         RowValues values = assign(row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present);
-        Message whole = values.node();
+        values.doubts().forEach((column, doubt) -> warnings.computeIfAbsent(column.index(), index -> name + ":" + row.number() + ":" + (index + 1) + ": " + column.heading() + " " + doubt));
+Message whole = values.node();
         try {
             named.checkKey(row, path, whole, present == null);
         } catch (ConfigException e) {

@@ -1,5 +1,6 @@
 package io.revtree.service.yaml;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -212,4 +213,14 @@ class YamlFormsTest {
             assertThat(read("a: " + text, FREE)).hasSize(text.length() + "{'a':''}".length());
         }
     }
+
+
+    @Test
+    void aBlockAtTheEndOfATextGainsNoLineBreak() {
+        Map.of("|\n  😀", "😀", ">\n  a\n  b", "a b", "|+\n  a", "a", "|-\n  a", "a", "|\n  a\n", "a\n",
+                "|\n  a\n  ", "a\n", "|\n  a\n# end", "a\n", "|\n  a  ", "a  ", "|\n  a\n   ", "a\n ", "|+\n  a\n\n ", "a\n\n")
+                .forEach((block, value) -> assertThat(new YamlText("v: " + block).parse().getAsJsonObject().get("v").getAsString())
+                        .as(block).isEqualTo(value));
+    }
+
 }

@@ -1,0 +1,83 @@
+package io.revtree.cli.infer;
+
+import io.revtree.service.table.Cells;
+import java.util.HashSet;
+import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import io.revtree.service.table.CsvTable.Row;
+/**
+ * The guess which columns identify the rows of a table. In doubt a column stays in the key, since a later row replaces another one if the
+ * key is too short.
+ */
+final class LikelyKeys {
+    private static final int KEY_COLUMNS_MAX = 4;
+    private static final int LEADING_COLUMNS_MAX = 8;
+    private static final Predicate<String> IS_ID = named("id|name|hostname");
+    private static final Predicate<String> IS_DEVICE = named("(.*_)?(device|host|node|switch|router|machine)(_?name|_a)?");
+    private static final Predicate<String> IS_PART = named("(.*_)?(port|interface|name)(_a)?");
+    private static final Predicate<String> IS_ATTRIBUTE = named("(.*_)?(type|kind|role|status|state|description|comment)");
+
+    private final List<Row> rows;
+    private final Map<String, Integer> positions;
+    private final List<String> columns;
+
+    /** Takes the columns that can be in a key from left to right, with their positions. */
+    LikelyKeys(List<Row> rows, Map<String, Integer> positions) {
+        this.rows = rows;
+        this.positions = positions;
+        this.columns = List.copyOf(positions.keySet());
+    }
+
+    private static Predicate<String> named(String pattern) {
+        return heading -> InferredNames.snake(heading).matches(pattern);
+    }
+
+    /** Returns the columns of the key; none if no few columns tell the rows apart. */
+    List<String> key() {
+        // People put the identifying columns first; a later one is often unique by chance.
+        List<String> identifying = columns.stream().filter(IS_ATTRIBUTE.negate()).toList();
+        return partOfDevice(identifying)
+                .or(() -> single(IS_ID))
+                .or(() -> leading(identifying))
+                .or(() -> leading(columns))
+                .or(() -> single(column -> true))
+                .orElse(List.of());
+    }
+
+    /** Returns a first column that names a device and a second that names its part, even if one of them is unique so far. */
+    private Optional<List<String>> partOfDevice(List<String> names) {
+        return names.size() > 1 && IS_DEVICE.test(names.get(0)) && IS_PART.test(names.get(1))
+                ? Optional.of(names.subList(0, 2)).filter(this::isUnique)
+                : Optional.empty();
+    }
+
+    private Optional<List<String>> single(Predicate<String> isCandidate) {
+        return columns.stream().filter(isCandidate).map(name -> List.of(name)).filter(this::isUnique).findFirst();
+    }
+
+    /** Returns the fewest leading columns that are unique. Only if they are too many, needless ones are left out. */
+    private Optional<List<String>> leading(List<String> names) {
+        List<String> key = IntStream.rangeClosed(1, Math.min(names.size(), LEADING_COLUMNS_MAX))
+                .mapToObj(count -> names.subList(0, count))
+                .filter(this::isUnique)
+                .findFirst()
+                .orElse(List.of());
+        for (int i = key.size() - 1; i >= 0 && key.size() > KEY_COLUMNS_MAX; i--) {
+            List<String> shorter = new ArrayList<>(key);
+            shorter.remove(i);
+            key = isUnique(shorter) ? shorter : key;
+        }
+        return Optional.of(key).filter(found -> !found.isEmpty() && found.size() <= KEY_COLUMNS_MAX);
+    }
+
+    private boolean isUnique(List<String> key) {
+        List<Integer> cells = key.stream().map(positions::get).toList();
+        Set<List<String>> seen = new HashSet<>();
+        return rows.stream().allMatch(row -> seen.add(cells.stream().map(row::cell).map(Cells::unguarded).toList()));
+    }
+}
