@@ -17,6 +17,7 @@ class BridgeTest {
     private static final Set<String> SHARED = Set.of(
             "AgentStatement",
             "FieldValues",
+            "FileForm",
             "ForeignCharacter",
             "InvalidJsonException",
             "JsonCodec",

@@ -64,7 +64,8 @@ final class DirectoryInput implements ImportInput {
         }
         List<Edit> edits = new ArrayList<>();
         DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
-        reader.readChildren(files, file -> {
+        reader.readChildren(files, written -> {
+            ChildFile file = written.asNode(place.type());
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
             Message node = tree.service().codec().readWhole(text, place.type());

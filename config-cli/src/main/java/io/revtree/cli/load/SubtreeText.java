@@ -19,6 +19,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Json;
+import io.revtree.service.value.MapFile;
 import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubtreeText implements ImportInput {
 
-    private final JsonSource text;
+    private JsonSource text;
     private final String name;
     private @Nullable SourceMap map;
     private boolean isMerged;
@@ -53,8 +54,10 @@ public final class SubtreeText implements ImportInput {
         TypedPath place = tree.head().place(path);
         replaced = place.path();
         isMerged = !base.equals(tree.head().commit().id().toString());
-        SourceMap.Source source = new SourceMap.Source(name, text, tree.head().schema());
         try {
+            text = place.isContainer() ? text : MapFile.asNode(text, place.type());
+            SourceMap.Source source =
+                    new SourceMap.Source(name, text, tree.head().schema());
             if (place.isContainer()) {
                 List<Message> children = children(path, place.type(), tree.json());
                 keys(tree, place).checkChildren(children);

@@ -1,6 +1,7 @@
 package io.revtree.service.folder;
 
 import com.google.gson.JsonObject;
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.json.InvalidJsonException;
@@ -11,6 +12,8 @@ import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.InputListener;
 import io.revtree.service.text.Text;
 import io.revtree.service.text.TextInput;
+import io.revtree.service.value.MapFile;
+import io.revtree.service.value.ParsedValue;
 import io.revtree.service.yaml.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +43,14 @@ public final class DocumentFiles {
      * @param members the parsed text; without members for an empty file
      */
     public record ChildFile(Path file, String segment, JsonSource text, JsonObject members) {
+
+        /** Returns this file with the fields of a type at its top, also if it is a {@link MapFile}. */
+        public ChildFile asNode(Descriptor type) {
+            JsonSource node = MapFile.asNode(new ParsedValue(text, members, "$"), type);
+            return node instanceof MapFile
+                    ? new ChildFile(file, segment, node, node.parse().getAsJsonObject())
+                    : this;
+        }
         /** Returns the name as a key of at most so many parts, without escapes. */
         public List<String> key(int parts) {
             return Stream.of(segment.split(",", parts))

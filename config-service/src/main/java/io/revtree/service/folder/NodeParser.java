@@ -22,6 +22,7 @@ import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.Json;
+import io.revtree.service.value.MapFile;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
@@ -118,7 +119,8 @@ final class NodeParser {
 
     /** Returns the map from a file's node, as {@link #parse} has returned it, to the lines of the file. */
     SourceMap map(NodeFile file, Message node) {
-        return new SourceMap.Source(folder.shown(file.name()), source(file), schema).ofNode(file.path(), node);
+        return new SourceMap.Source(folder.shown(file.name()), completed(file, source(file)), schema)
+                .ofNode(file.path(), node);
     }
 
     private JsonSource source(NodeFile file) {
@@ -130,8 +132,11 @@ final class NodeParser {
     private JsonSource completed(NodeFile file, JsonSource text) {
         Level level = file.level();
         JsonElement value = codec.parse(text, level.declared.type());
-        if (value instanceof JsonObject members) {
-            members.remove(EDITOR_SCHEMA);
+        if (value instanceof JsonObject written) {
+            written.remove(EDITOR_SCHEMA);
+        }
+        JsonSource node = MapFile.asNode(new ParsedValue(text, value, text.place()), level.declared.type());
+        if (node.parse() instanceof JsonObject members) {
             List<FieldDescriptor> fields = level.keyFields();
             for (int i = 0; i < fields.size(); i++) {
                 FieldDescriptor field = fields.get(i);
@@ -145,7 +150,7 @@ final class NodeParser {
                 }
             }
         }
-        return new ParsedValue(text, value, text.place());
+        return node;
     }
 
     private static JsonPrimitive keyValue(FieldDescriptor field, String text) {

@@ -38,6 +38,10 @@ final class OptionText {
 
     private static final List<String> ACCESSES = List.of("CONFIG", "READ_ONLY", "REAL_TIME");
     private static final List<String> MERGES = List.of("FIELDS", "ATOMIC");
+    private static final Map<Integer, String> FILE_FLAGS =
+            Map.of(Options.PLAIN_SPELLING_FIELD_NUMBER, "plain_spelling");
+    private static final Map<Integer, String> FIELD_FLAGS =
+            Map.of(Options.FILE_NAME_FIELD_NUMBER, "file_name", Options.FILE_CONTENT_FIELD_NUMBER, "file_content");
 
     /** Features of languages, by the numbers of their extensions. */
     private static final Map<Integer, String> LANGUAGES =
@@ -141,11 +145,13 @@ final class OptionText {
     }
 
     private void custom(Message options, int number, UnknownFieldSet.Field field, List<String> texts) {
-        if (options instanceof FileOptions
-                && number == Options.PLAIN_SPELLING_FIELD_NUMBER
-                && field.getVarintList().size() == 1) {
+        String flag = (options instanceof FileOptions
+                        ? FILE_FLAGS
+                        : options instanceof FieldOptions ? FIELD_FLAGS : Map.<Integer, String>of())
+                .get(number);
+        if (flag != null && field.getVarintList().size() == 1) {
             imports.add("revtree/options.proto");
-            texts.add("(revtree.plain_spelling) = " + field.getVarintList().contains(1L));
+            texts.add("(revtree." + flag + ") = " + field.getVarintList().contains(1L));
             return;
         }
         String known =

@@ -13,7 +13,7 @@ import java.math.RoundingMode;
 final class FreeNumber {
 
     /** The largest number up to which a double holds every whole number. */
-    private static final long WHOLE_MAX = 1L << 53;
+    static final long WHOLE_MAX = 1L << 53;
 
     private FreeNumber() {}
 

@@ -41,6 +41,8 @@ public final class JsonCodec {
     /** Returns the full names of the secret fields in the schema that a message type belongs to. Only errors ask. */
     private final Function<Descriptor, Set<String>> secrets;
 
+    private final JsonForm form;
+
     /**
      * Creates a codec for the messages of a schema.
      *
@@ -60,9 +62,11 @@ public final class JsonCodec {
         JsonTypes only = new JsonTypes(root, others);
         types = type -> only;
         secrets = type -> Set.of();
+        form = JsonForm.STANDARD;
     }
 
-    private JsonCodec(Function<Descriptor, JsonTypes> types, Function<Descriptor, Set<String>> secrets) {
+    private JsonCodec(Function<Descriptor, JsonTypes> types, Function<Descriptor, Set<String>> secrets, JsonForm form) {
+        this.form = form;
         this.types = types;
         this.secrets = secrets;
     }
@@ -74,7 +78,36 @@ public final class JsonCodec {
      * @return the codec
      */
     public JsonCodec withSecrets(Function<Descriptor, Set<String>> secretsOf) {
-        return new JsonCodec(types, secretsOf);
+        return new JsonCodec(types, secretsOf, form);
+    }
+
+    /**
+     * Returns a codec that writes a single node, with all its children, as other programs expect it; see docs/reference/native-form.md.
+     *
+     * @return the codec, which reads as this one does
+     */
+    public JsonCodec nativeForm() {
+        return nativeForm(-1);
+    }
+
+    /**
+     * Returns the {@linkplain #nativeForm() native form} for a node that may lack children.
+     *
+     * @param levels the levels of children that were read; -1 for all
+     * @return the codec
+     */
+    public JsonCodec nativeForm(int levels) {
+        return new JsonCodec(types, secrets, new JsonForm(false, true, true, levels));
+    }
+
+    /**
+     * Returns this codec with or without the {@link FileForm}.
+     *
+     * @param isFile false for one of several nodes, which needs its key, and for a value within a node
+     * @return the codec
+     */
+    public JsonCodec asFile(boolean isFile) {
+        return new JsonCodec(types, secrets, form.file(isFile));
     }
 
     /**
@@ -110,7 +143,8 @@ public final class JsonCodec {
                     return byRoot.computeIfAbsent(
                             rootOf.apply(schema), root -> new JsonTypes(root, othersOf.apply(schema)));
                 },
-                type -> Set.of());
+                type -> Set.of(),
+                JsonForm.STANDARD);
     }
 
     /**
@@ -156,7 +190,7 @@ public final class JsonCodec {
 
     private String text(Message message, boolean pretty, boolean whole) {
         TextOutput text = new TextOutput(pretty);
-        new MessageWriter(types.apply(message.getDescriptorForType()), text, whole).write(message);
+        write(message, whole, text);
         return text.toString();
     }
 
@@ -168,7 +202,18 @@ public final class JsonCodec {
      * @param sink the writer of that syntax
      */
     public void write(Message message, boolean whole, JsonSink sink) {
-        new MessageWriter(types.apply(message.getDescriptorForType()), sink, whole).write(message);
+        new MessageWriter(types.apply(message.getDescriptorForType()), sink, form.whole(whole)).writeOutermost(message);
+    }
+
+    /**
+     * Writes the value of a field in any syntax.
+     *
+     * @param field the field
+     * @param value as protobuf's reflection has it: all of a list or map, or one element
+     * @param sink the writer of that syntax
+     */
+    public void write(FieldDescriptor field, Object value, JsonSink sink) {
+        new MessageWriter(types.apply(field.getContainingType()), sink, form).write(field, value);
     }
 
     /**
@@ -188,11 +233,11 @@ public final class JsonCodec {
      * @return the element
      */
     public JsonElement element(FieldDescriptor field, Object value) {
-        if (!(value instanceof Message) && !(value instanceof List)) {
+        if (!form.isNative() && !(value instanceof Message) && !(value instanceof List)) {
             return Scalars.json(field, value);
         }
         TextOutput text = new TextOutput(false);
-        new MessageWriter(types.apply(field.getContainingType()), text, false).write(field, value);
+        write(field, value, text);
         return new JsonText(text.toString()).parse();
     }
 

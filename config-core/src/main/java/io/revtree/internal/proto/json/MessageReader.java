@@ -284,7 +284,7 @@ final class MessageReader {
     /** Returns the content that the fields alone would give if the Any was written as JSON. */
     private @Nullable ByteString writtenContent(Any any) {
         TextOutput output = new TextOutput(false);
-        new MessageWriter(types, output, false).write(any);
+        new MessageWriter(types, output, JsonForm.STANDARD).write(any);
         JsonText written = new JsonText(output.toString());
         JsonObject fields = written.parse().getAsJsonObject();
         return fields.size() == 2 ? null : new MessageReader(types, written, false).content(any.getTypeUrl(), fields);

@@ -1,5 +1,6 @@
 package io.revtree.internal.proto.json;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -10,13 +11,16 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.revtree.options.Options;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Writes a message as JSON that reads back equal. Not thread-safe. */
+/** Writes a message as JSON in a {@link JsonForm}. Not thread-safe. */
 final class MessageWriter {
 
     /** The member with the encoded fields that have no name in the schema: unknown fields and extensions. */
@@ -24,20 +28,52 @@ final class MessageWriter {
 
     private final JsonTypes types;
     private final JsonSink out;
-    private final boolean whole;
+    private final JsonForm form;
+
+    /** The levels of children that the present message was read with; negative for all. */
+    private int levels;
 
     /** The number of messages from the outermost Any to here; 0 outside of an Any. */
     private int depth;
 
-    /**
-     * Creates a writer for one message.
-     *
-     * @param whole whether to write null for a required field that is unset, and to obey {@code revtree.plain_spelling}, outside of an Any
-     */
-    MessageWriter(JsonTypes types, JsonSink out, boolean whole) {
+    /** Creates a writer for one message. */
+    MessageWriter(JsonTypes types, JsonSink out, JsonForm form) {
         this.types = types;
         this.out = out;
-        this.whole = whole;
+        this.form = form;
+        this.levels = form.levels();
+    }
+
+    void writeOutermost(Message message) {
+        Descriptor type = message.getDescriptorForType();
+        if (!form.isFile() || !JsonTypes.isObject(type)) {
+            write(message);
+            return;
+        }
+        FieldDescriptor content = FileForm.content(type);
+        Map<FieldDescriptor, Object> fields = new LinkedHashMap<>(fields(message));
+        fields.keySet().removeIf(field -> FileForm.isName(field) || field.equals(content));
+        out.beginObject();
+        writeFields(message, fields);
+        if (content != null) {
+            levels = -1;
+            writeWithoutName(content, message.getField(content));
+        }
+        out.endObject();
+    }
+
+    /** Writes the entries of a map or a Struct into the open object. */
+    private void writeWithoutName(FieldDescriptor field, Object value) {
+        if (value instanceof List<?> items) {
+            writeMembers(field, entries(field, items, unknown -> {}));
+            return;
+        }
+        JsonElement struct =
+                Objects.requireNonNull(WellKnownType.of(field.getMessageType())).json((Message) value);
+        struct.getAsJsonObject().asMap().forEach((name, member) -> {
+            out.name(name);
+            out.value(PlainNumbers.of(member));
+        });
     }
 
     void write(Message message) {
@@ -45,7 +81,7 @@ final class MessageWriter {
         depth += outer > 0 ? 1 : 0;
         if (JsonTypes.isObject(message.getDescriptorForType())) {
             out.beginObject();
-            writeFields(message);
+            writeFields(message, fields(message));
             out.endObject();
         } else {
             writeOwnForm(message);
@@ -68,7 +104,7 @@ final class MessageWriter {
         Descriptor type = message.getDescriptorForType();
         WellKnownType<?> known = WellKnownType.of(type);
         if (known != null) {
-            out.value(known.json(message));
+            out.value(form.isNative() ? PlainNumbers.of(known.json(message)) : known.json(message));
         } else if (!isEmpty(message.getUnknownFields())) {
             out.value(OpaqueForm.of(message));
         } else if (JsonTypes.isAny(type)) {
@@ -78,7 +114,7 @@ final class MessageWriter {
                     .build());
         } else {
             FieldDescriptor wrapped = type.findFieldByName("value");
-            out.value(Scalars.json(wrapped, message.getField(wrapped)));
+            writeValue(wrapped, message.getField(wrapped));
         }
     }
 
@@ -86,12 +122,36 @@ final class MessageWriter {
         return fields.asMap().isEmpty();
     }
 
-    private void writeFields(Message message) {
+    /** Returns the fields to write, by number. */
+    private Map<FieldDescriptor, Object> fields(Message message) {
+        if (!form.isNative()) {
+            return message.getAllFields();
+        }
+        Map<FieldDescriptor, Object> fields = new TreeMap<>(message.getAllFields());
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            if (field.isRepeated() ? showsEmpty(field) : !field.hasPresence()) {
+                fields.putIfAbsent(field, field.isRepeated() ? List.of() : field.getDefaultValue());
+            }
+        }
+        return fields;
+    }
+
+    private boolean showsEmpty(FieldDescriptor collection) {
+        return form.isNative() && !isPlain(collection) && !(levels == 0 && isChild(collection));
+    }
+
+    private static boolean isChild(FieldDescriptor field) {
+        return field.getOptions().getUnknownFields().hasField(Options.CHILD_NODE_FIELD_NUMBER);
+    }
+
+    private void writeFields(Message message, Map<FieldDescriptor, Object> fields) {
+        int own = levels;
         ByteString unnamed = isEmpty(message.getUnknownFields())
                 ? ByteString.EMPTY
                 : message.getUnknownFields().toByteString();
-        for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
+        for (Map.Entry<FieldDescriptor, Object> entry : fields.entrySet()) {
             FieldDescriptor field = entry.getKey();
+            levels = own > 0 && isChild(field) ? own - 1 : -1;
             if (field.isExtension()) {
                 unnamed = unnamed.concat(encoded(message, field, entry.getValue()));
             } else if (field.isMapField()) {
@@ -101,7 +161,8 @@ final class MessageWriter {
                 writeField(field, entry.getValue());
             }
         }
-        if (whole) {
+        levels = own;
+        if (form.isWhole()) {
             for (FieldDescriptor field : types.required(message.getDescriptorForType())) {
                 if (!message.hasField(field)) {
                     out.name(name(field));
@@ -109,14 +170,18 @@ final class MessageWriter {
                 }
             }
         }
-        if (!unnamed.isEmpty()) {
+        if (!unnamed.isEmpty() && !form.isNative()) {
             out.name(UNKNOWN);
             out.value(Scalars.json(unnamed));
         }
     }
 
     private boolean isPlain(FieldDescriptor field) {
-        return whole && Scalars.hasPlainSpelling(field);
+        return (form.isWhole() || form.isNative()) && Scalars.hasPlainSpelling(field);
+    }
+
+    private boolean hasPlainNumbers(FieldDescriptor field) {
+        return form.isNative() || isPlain(field);
     }
 
     /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
@@ -143,8 +208,10 @@ final class MessageWriter {
     private void writeValue(FieldDescriptor field, Object value) {
         if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
-        } else if (value instanceof Long && isPlain(field)) {
+        } else if (value instanceof Long && hasPlainNumbers(field)) {
             out.value(new JsonPrimitive(Scalars.json(field, value).getAsBigInteger()));
+        } else if ((value instanceof Double || value instanceof Float) && hasPlainNumbers(field)) {
+            out.value(PlainNumbers.of(Scalars.json(field, value)));
         } else {
             out.value(Scalars.json(field, value));
         }
@@ -154,7 +221,7 @@ final class MessageWriter {
     private ByteString writeMap(FieldDescriptor map, List<?> entries) {
         List<ByteString> unknown = new ArrayList<>(0);
         Map<String, Object> known = entries(map, entries, unknown::add);
-        if (!known.isEmpty()) {
+        if (!known.isEmpty() || showsEmpty(map)) {
             out.name(name(map));
             writeEntries(map, known);
         }
@@ -178,16 +245,20 @@ final class MessageWriter {
     }
 
     private void writeEntries(FieldDescriptor map, Map<String, Object> entries) {
-        FieldDescriptor value = map.getMessageType().findFieldByName("value");
-        boolean hasIntegerNames =
-                isPlain(map) && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
-        Consumer<String> names = hasIntegerNames ? out::integerName : out::name;
         out.beginObject();
+        writeMembers(map, entries);
+        out.endObject();
+    }
+
+    private void writeMembers(FieldDescriptor map, Map<String, Object> entries) {
+        FieldDescriptor value = map.getMessageType().findFieldByName("value");
+        boolean hasIntegerNames = hasPlainNumbers(map)
+                && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
+        Consumer<String> names = hasIntegerNames ? out::integerName : out::name;
         entries.forEach((name, held) -> {
             names.accept(name);
             writeValue(value, held);
         });
-        out.endObject();
     }
 
     /** Encodes an entry as it was: its value is among the unknown fields, and the message has a default in its place. */
@@ -231,11 +302,12 @@ final class MessageWriter {
                     any.getTypeUrl().equals(OpaqueForm.typeOf(JsonTypes.ANY))
                             ? OpaqueForm.of(any)
                             : OpaqueForm.of(any.getTypeUrl(), any.getValue()));
-        } else if (depth > 0) {
+        } else if (depth > 0 || form.isNative()) {
+            depth = Math.max(depth, 1);
             writeContent(any.getTypeUrl(), content);
         } else {
             TextOutput text = new TextOutput(false);
-            MessageWriter within = new MessageWriter(types, text, false);
+            MessageWriter within = new MessageWriter(types, text, JsonForm.STANDARD);
             within.depth = 1;
             within.writeContent(any.getTypeUrl(), content);
             JsonText written = new JsonText(text.toString());
@@ -252,7 +324,7 @@ final class MessageWriter {
         out.name(OpaqueForm.TYPE);
         out.value(new JsonPrimitive(url));
         if (JsonTypes.isObject(content.getDescriptorForType())) {
-            writeFields(content);
+            writeFields(content, fields(content));
         } else {
             out.name("value");
             write(content);
