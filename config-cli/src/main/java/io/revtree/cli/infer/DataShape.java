@@ -4,12 +4,18 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.InferredType;
+import io.revtree.cli.draft.InferredType.Cardinality;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.text.InputException;
+import io.revtree.service.yaml.YamlText;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +31,7 @@ final class DataShape {
     private static final int DEPTH_MAX = 32;
 
     private static final Pattern INTEGER_NAME = Pattern.compile("0|[1-9]\\d{0,8}");
+    private static final Pattern SINGLE_COLON = Pattern.compile("(?<!:):(?!:)");
     private static final Set<ValueTrait> KINDS = EnumSet.range(ValueTrait.OBJECT, ValueTrait.AMBIGUOUS);
 
     final Set<ValueTrait> traits = EnumSet.noneOf(ValueTrait.class);
@@ -94,8 +101,19 @@ final class DataShape {
                                     .isNumber())) {
                 traits.add(ValueTrait.TEXT_NAMES);
             }
+            if (!has(ValueTrait.NON_LITERAL_NAMES) && ValueTrait.isNonLiteral(name)) {
+                traits.add(ValueTrait.NON_LITERAL_NAMES);
+            }
             // YAML reads {password:x} as a name without a value, which must not be printed.
-            if (!InferredNames.canBeJsonName(name) || (value.isJsonNull() && name.contains(":"))) {
+            boolean mayHoldValue = value.isJsonNull()
+                    && source.text instanceof YamlText
+                    && SINGLE_COLON.matcher(name).find();
+            if (mayHoldValue && depth == 0) {
+                throw new InvalidJsonException(
+                        source.text.positionOf("$." + name),
+                        "a name with a colon has no value; put a blank behind that colon, or write ~ as the value");
+            }
+            if (mayHoldValue || !InferredNames.canBeJsonName(name)) {
                 becomeMap();
             }
             member(name).add(value, source, depth + 1);
@@ -149,7 +167,8 @@ final class DataShape {
         return entries;
     }
 
-    private void merge(DataShape other) {
+    /** Adds the values of another shape. */
+    void merge(DataShape other) {
         count += other.count;
         traits.addAll(other.traits);
         other.members.forEach((name, shape) -> member(name).merge(shape));
@@ -164,12 +183,31 @@ final class DataShape {
         }
     }
 
-    /** Refuses a shape that has become a map, since a node is a message. */
-    void requireFields() {
-        if (entries != null) {
-            throw new InputException("the names at its top cannot be fields: there are more than " + NAMES_MAX
-                    + ", or one is empty or has unusual characters; put the content below a name");
-        }
+    /** Returns the shape of the single values that a field would hold. */
+    DataShape itemsOf(Cardinality field) {
+        return switch (field) {
+            case ALWAYS, OPTIONAL -> this;
+            case LIST -> Objects.requireNonNullElseGet(elements, DataShape::new);
+            case TEXT_MAP, INTEGER_MAP -> becomeMap();
+        };
+    }
+
+    /** Returns whether a field of a type would take a null or an empty collection for absence. */
+    boolean losesValuesIn(InferredType type) {
+        return type.cardinality() == Cardinality.OPTIONAL
+                ? has(ValueTrait.NULL) && !type.item().equals(InferredType.VALUE)
+                : has(ValueTrait.NULL) || has(ValueTrait.EMPTY);
+    }
+
+    /** Returns the shape of nodes whose only field holds these objects as a map. */
+    DataShape asContent(String field) {
+        DataShape node = new DataShape();
+        node.count = count;
+        node.members.put(field, this);
+        traits.add(ValueTrait.FILE_CONTENT);
+        traits.remove(ValueTrait.EMPTY); // the node itself stands for an empty file
+        becomeMap();
+        return node;
     }
 
     boolean has(ValueTrait trait) {
@@ -199,5 +237,17 @@ final class DataShape {
 
     boolean isScalar() {
         return !has(ValueTrait.OBJECT) && !has(ValueTrait.LIST);
+    }
+
+    /** Returns whether all values besides null are of some kinds. */
+    boolean hasAtMost(ValueTrait... kinds) {
+        return Set.of(kinds).containsAll(kinds());
+    }
+
+    /** Returns whether free JSON refuses a value here or further inside. */
+    boolean needsQuotes() {
+        return hasWithin(ValueTrait.AMBIGUOUS)
+                || hasWithin(ValueTrait.BOOL_WORD)
+                || hasWithin(ValueTrait.BEYOND_DOUBLE);
     }
 }

@@ -1,18 +1,21 @@
 package io.revtree.cli.infer;
 
-import java.nio.file.Files;
-import java.util.Set;
-import io.revtree.internal.proto.json.Misspelling;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import io.revtree.service.table.Cells;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.terminal.UsageFault;
-import java.util.LinkedHashSet;
-import java.util.Optional;
+import io.revtree.internal.proto.json.Misspelling;
+import io.revtree.service.table.Cells;
 import io.revtree.service.value.Arguments;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+
 /**
  * The options that overrule the guesses of maps, keys and secrets. They spell a place as the findings do. An instance serves one inference,
  * since it remembers the places that it was asked about.
@@ -26,11 +29,17 @@ public final class GuessOptions {
     @Option(names = MAP_AT, paramLabel = "PLACE", description = "Make an object a map, as in '/devices/* ports'.")
     private List<String> maps = List.of();
 
-    @Option(names = KEY, paramLabel = "PLACE=NAMES",
-            description = "The key of a table or a list, as in /links=device,port or '/devices/* users=login'; without NAMES, none.")
+    @Option(
+            names = KEY,
+            paramLabel = "PLACE=NAMES",
+            description =
+                    "The key of a table or a list, as in /links=device,port or '/devices/* users=login'; without NAMES, none.")
     private List<String> keys = List.of();
 
-    @Option(names = SECRET, paramLabel = "PLACE", description = "Mark a place as secret, as in '/devices/* users[*].otp'.")
+    @Option(
+            names = SECRET,
+            paramLabel = "PLACE",
+            description = "Mark a place as secret, as in '/devices/* users[*].otp'.")
     private List<String> secrets = List.of();
 
     @Option(names = NO_SECRET, paramLabel = "PLACE", description = "Leave a likely secret unmarked.")
@@ -73,12 +82,16 @@ public final class GuessOptions {
             if (field.isOnly(ValueTrait.BOOL)) {
                 throw new UsageFault(place.path() + " has only bools, which cannot be sealed; leave out " + SECRET);
             }
-            within(field).filter(shape -> !shape.isOnly(ValueTrait.BOOL)).forEach(shape -> shape.traits.add(ValueTrait.SECRET));
+            within(field)
+                    .filter(shape -> !shape.isOnly(ValueTrait.BOOL))
+                    .forEach(shape -> shape.traits.add(ValueTrait.SECRET));
         }
     }
 
     private static Stream<DataShape> within(DataShape shape) {
-        return Stream.concat(Stream.of(shape), Stream.concat(shape.members.values().stream(), shape.items()).flatMap(GuessOptions::within));
+        return Stream.concat(
+                Stream.of(shape),
+                Stream.concat(shape.members.values().stream(), shape.items()).flatMap(GuessOptions::within));
     }
 
     /** Returns whether {@code --secret} names a place. */
@@ -91,11 +104,14 @@ public final class GuessOptions {
         if (!child.isContainer()) {
             return child;
         }
-        List<String> key = Files.isDirectory(child.source()) ? child.key() : chosenKey("/" + child.name(), child.shape()).orElse(child.key());
+        List<String> key = Files.isDirectory(child.source())
+                ? child.key()
+                : chosenKey("/" + child.name(), child.shape()).orElse(child.key());
         for (String name : key) {
             DataPlace place = DataPlace.ofNodes(child.name(), true).member(name);
             if (namesSecret(place)) {
-                throw new UsageFault(place.path() + " is a key, which cannot be secret; give a table another one with " + KEY);
+                throw new UsageFault(
+                        place.path() + " is a key, which cannot be secret; give a table another one with " + KEY);
             }
         }
         return new InferredChild(child.source(), child.name(), child.shape(), true, key);
@@ -112,7 +128,8 @@ public final class GuessOptions {
             return guess;
         }
         if (key.size() > 1 || (list.uniqueMembers != null && !list.uniqueMembers.containsAll(key))) {
-            throw new UsageFault(KEY + " " + place.path() + ": name one member that each element has, with a value of its own");
+            throw new UsageFault(
+                    KEY + " " + place.path() + ": name one member that each element has, with a value of its own");
         }
         return key.stream().findFirst().map(InferredNames.fields(element.members.keySet())::get);
     }
@@ -122,7 +139,8 @@ public final class GuessOptions {
         return keys.stream()
                 .filter(key -> placeOf(key).equals(place))
                 .reduce((first, second) -> {
-                    throw new UsageFault(KEY + " names " + place + " twice; give it once, with commas between the names");
+                    throw new UsageFault(
+                            KEY + " names " + place + " twice; give it once, with commas between the names");
                 })
                 .map(key -> Stream.of(key.substring(place.length() + 1).split(",", -1))
                         .filter(name -> !name.isBlank())
@@ -133,21 +151,28 @@ public final class GuessOptions {
 
     private static String keyMember(String written, DataShape element, String place) {
         List<String> names = List.copyOf(element.members.keySet());
-        String name = names.contains(written) ? written : names.stream()
-                .filter(each -> Cells.folded(each).equals(Cells.folded(written)))
-                .findFirst()
-                .orElseThrow(() -> new UsageFault(KEY + ": " + place + " has no " + written + "; " + Misspelling.advice(written, names)));
+        String name = names.contains(written)
+                ? written
+                : names.stream()
+                        .filter(each -> Cells.folded(each).equals(Cells.folded(written)))
+                        .findFirst()
+                        .orElseThrow(() -> new UsageFault(
+                                KEY + ": " + place + " has no " + written + "; " + Misspelling.advice(written, names)));
         DataShape member = element.member(name);
-        if (!member.isScalar() || member.kinds().size() != 1
-                || Stream.of(ValueTrait.FRACTION, ValueTrait.BOOL, ValueTrait.NULL).anyMatch(member::has)) {
-            throw new UsageFault(KEY + ": " + name + " cannot be a key of " + place + "; name a text or a whole number");
+        if (!member.isScalar()
+                || member.kinds().size() != 1
+                || Stream.of(ValueTrait.FRACTION, ValueTrait.BOOL, ValueTrait.NULL)
+                        .anyMatch(member::has)) {
+            throw new UsageFault(
+                    KEY + ": " + name + " cannot be a key of " + place + "; name a text or a whole number");
         }
         return name;
     }
 
     private static String placeOf(String key) {
         if (!key.contains("=")) {
-            throw new UsageFault(KEY + " " + key + " does not have the form PLACE=NAMES; write it as in /links=device,port");
+            throw new UsageFault(
+                    KEY + " " + key + " does not have the form PLACE=NAMES; write it as in /links=device,port");
         }
         return key.substring(0, key.lastIndexOf('='));
     }
@@ -158,7 +183,11 @@ public final class GuessOptions {
             throw new UsageFault(SECRET + " and " + NO_SECRET + " name the same place; give one of them");
         }
         requireAmong(objectPlaces, "new object", MAP_AT, maps);
-        requireAmong(keyPlaces, "new table or list of objects", KEY, keys.stream().map(GuessOptions::placeOf).toList());
+        requireAmong(
+                keyPlaces,
+                "new table or list of objects",
+                KEY,
+                keys.stream().map(GuessOptions::placeOf).toList());
         requireAmong(fieldPlaces, "field", SECRET, secrets);
         requireAmong(fieldPlaces, "field", NO_SECRET, plain);
     }
@@ -167,7 +196,9 @@ public final class GuessOptions {
         for (String place : given) {
             if (!places.contains(place)) {
                 throw new UsageFault(option + ": the input has no " + kind + " at " + Arguments.quoted(place) + "; "
-                        + Misspelling.advice(Arguments.quoted(place), places.stream().map(Arguments::quoted).toList()));
+                        + Misspelling.advice(
+                                Arguments.quoted(place),
+                                places.stream().map(Arguments::quoted).toList()));
             }
         }
     }

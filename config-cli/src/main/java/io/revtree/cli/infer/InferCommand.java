@@ -1,19 +1,28 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.command.Subcommand;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.Schema;
+import io.revtree.cli.command.ServiceCommand;
+import io.revtree.cli.command.StoreAddress;
+import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.Arguments;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code infer} command, which prints a schema for existing files. It needs no store. */
+/** The {@code infer} command, which prints a schema for existing files. It needs a tree only to extend its schema. */
 @Command(
         name = "infer",
         description = {
@@ -22,44 +31,123 @@ import picocli.CommandLine.Parameters;
             "Likely secrets are marked. They, other findings and the next commands are named on stderr.",
             "Only names are printed, but the first full row of a table counts as names: give each table headings."
         },
-        footer = {"", "Examples:", "  revtree infer devices links.csv > net.proto"})
-public final class InferCommand extends Subcommand {
+        footer = {
+            "",
+            "Examples:",
+            "  revtree infer devices links.csv > net.proto",
+            "  revtree infer --extend devices > extended.proto"
+        })
+public final class InferCommand extends ServiceCommand {
     @Parameters(
             paramLabel = "DIR",
             arity = "1..*",
             description = "A directory, which is read with its subdirectories, or a single file.")
     private List<Path> sources = new ArrayList<>();
 
-    private final Map<InferenceNote, List<String>> notes = new EnumMap<>(InferenceNote.class);
+    @Option(names = "--extend", description = "Print the schema of the tree, with all that the files need.")
+    private boolean isExtension;
+
+    @Option(
+            names = "--at-path",
+            paramLabel = "PATH",
+            description = "The path for one directory or file, as for import; by default its name below /.")
+    private @Nullable String path;
+
+    @Option(
+            names = "--descriptor-set",
+            paramLabel = "FILE",
+            description = "With --extend: write all files of the schema as a FileDescriptorSet instead.")
+    private @Nullable Path descriptorSet;
+
+    @Option(names = "--encoding", paramLabel = "NAME", description = "The encoding of tables, as for import.")
+    private @Nullable Charset encoding;
+
+    @Option(
+            names = "--skip",
+            paramLabel = "HEADING",
+            description = "Leave out this column of tables. It can be repeated.")
+    private List<String> skipped = List.of();
+
+    @Mixin
+    private GuessOptions guesses = new GuessOptions();
 
     @Override
     protected void run(Output out) {
-        List<InferredChild> children = new InputScan(terminal(), this::keep).read(sources);
-        new SchemaInference(this::keep).proto(children).lines().forEach(out::line);
+        if (path != null && sources.size() > 1) {
+            throw usage("--at-path is for one directory or file; give each in a command of its own");
+        }
+        if (descriptorSet != null && !isExtension) {
+            throw usage("--descriptor-set needs --extend");
+        }
+        ExtendedSchema schema = new SchemaExtender(
+                        isExtension ? stored() : SchemaExtender.emptySchema(), guesses, terminal())
+                .sources(sources, path, encoding, skipped);
+        if (!isExtension) {
+            out.line("// Inferred by revtree infer. Check the types, keys and secrets before the first import.");
+        }
+        if (descriptorSet == null) {
+            schema.text().lines().forEach(out::line);
+        } else {
+            write(descriptorSet, schema.files());
+        }
         out.flush();
-        notes.forEach((kind, places) -> list(kind.heading, places));
-        list("with the schema saved as net.proto and REVTREE_STORE set, the next commands are", nextCommands(children));
+        schema.printNotes(terminal());
+        printNextCommands(schema);
     }
 
-    private void keep(InferenceNote note, String place) {
-        notes.computeIfAbsent(note, unused -> new ArrayList<>()).add(place);
+    private Schema stored() {
+        try (TreeConnection tree = openToRead()) {
+            return tree.head().schema();
+        }
     }
 
-    private List<String> nextCommands(List<InferredChild> children) {
-        String init = "init --schema net.proto --root config.Root";
-        return Stream.concat(
-                        notes.containsKey(InferenceNote.SECRET)
-                                ? Stream.of("keygen net.key", init + " --seal-with net.key")
-                                : Stream.of(init),
-                        children.stream()
-                                .map(child -> "import "
-                                        + Arguments.quoted(child.source().toString()) + " /" + child.name()))
-                .map(arguments -> terminal().command() + " " + arguments)
-                .toList();
+    private static void write(Path file, FileDescriptorSet files) {
+        try {
+            Files.write(file, files.toByteArray());
+        } catch (IOException e) {
+            throw new CommandFault(file + " cannot be written: " + Text.reason(e), e);
+        }
     }
 
-    private void list(String heading, List<String> lines) {
-        note(heading + ":");
-        lines.forEach(line -> terminal().errorLine("  " + Text.plain(line)));
+    private void printNextCommands(ExtendedSchema schema) {
+        String condition = "";
+        List<String> commands = new ArrayList<>();
+        if (!isExtension) {
+            condition = "with the schema saved as net.proto and REVTREE_STORE set, ";
+            commands.addAll(schema.sealing("init --schema net.proto --root " + SchemaExtender.ROOT, this::nextCommand));
+        } else if (!schema.isChanged()) {
+            condition = "the stored schema fits, so ";
+        } else if (descriptorSet != null) {
+            commands.addAll(schema.storingCommands(descriptorSet.toString(), this::onBranch, keyOption()));
+        } else if (schema.isOneFile()) {
+            condition = "with the schema saved as extended.proto, ";
+            commands.addAll(schema.storingCommands("extended.proto", this::onBranch, keyOption()));
+        } else {
+            condition = "the schema has several files, so ";
+            commands.addAll(schema.migrationCommands(this::onBranch, keyOption()));
+        }
+        for (InferredChild child : schema.children()) {
+            List<String> words = new ArrayList<>(
+                    List.of("import", child.source().toString(), path == null ? "/" + child.name() : path));
+            if (child.shape().has(ValueTrait.COLUMNS)) {
+                words.addAll(SchemaExtender.tableArguments(encoding, skipped));
+            }
+            if (schema.renamesKey()) {
+                words.add("--extend");
+            }
+            commands.add(onBranch(words.stream().map(Arguments::quoted).collect(Collectors.joining(" "))));
+        }
+        ExtendedSchema.list(condition + "the next commands are", commands, terminal());
+    }
+
+    private String onBranch(String arguments) {
+        String branch = namedBranch();
+        return nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch));
+    }
+
+    private String keyOption() {
+        return address() instanceof StoreAddress && !terminal().environment().containsKey("REVTREE_KEY_FILE")
+                ? " --key-file net.key"
+                : "";
     }
 }

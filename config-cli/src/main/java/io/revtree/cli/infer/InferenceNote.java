@@ -1,28 +1,50 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.InferredType;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /** A finding about some places that the owner of an inferred schema should know before the import. */
 enum InferenceNote {
     SKIPPED("skipped, as neither YAML, JSON nor CSV"),
     TABLE("guesses about tables"),
-    ADDED_KEY("keys that are added from the names of the files"),
+    ADDED_KEY("keys that are added from the names of the files, and that the native form leaves out"),
+    KEY("guessed keys, by which the rows are sorted; choose others with --key, or none to keep the order"),
     NO_KEY("containers without a key, whose children are addressed by position"),
-    MIXED("mixed types and nested collections, which stay free JSON"),
+    MERGE_KEY("guessed merge keys; choose others with --key"),
+    MAP("maps, whose entries lose their order; name others with --map-at"),
+    NEW_FIELD("new fields"),
+    OTHER_FORM("names that the native form does not have as the files do"),
+    NOT_PLAIN(
+            "files of the schema without option (revtree.plain_spelling), whose new fields may come out in another spelling"),
+    MIXED("mixed types, nulls, empty and nested collections, which stay free JSON, whose names lose their order"),
     UNKNOWN("places with nothing but nulls and empty collections, which stay free JSON"),
     DROPPED("nulls and empty collections that an export leaves out"),
     AS_BOOL("yes, no, on and off that become true and false; if they are texts, make the field a string"),
-    AS_TEXT(
-            "values that become texts as they are written, since some are secret numbers, too long, or ambiguous in YAML"
-                    + " (yes/no, leading zeros); for another type, write true, false or plain numbers"),
+    AS_TEXT("values that become texts as they are written, since some are too long or ambiguous in YAML"
+            + " (yes/no, leading zeros); for another type, write true, false or plain numbers"),
     RESPELLED(
             "numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
-    SECRET("likely secrets, marked with (revtree.secret); look for others before the import"),
-    NEEDS_QUOTES(
-            "free JSON that import refuses until its ambiguous values, very long numbers, and the numbers and bools"
-                    + " within a secret have quotes");
+    SECRET(
+            "likely secrets, marked with (revtree.secret); look for others before the import, and correct with --secret and --no-secret"),
+    NEEDS_QUOTES("free JSON that import refuses until its ambiguous values and very long numbers have quotes"),
+    RENAMED_KEY("keys that a migration must rename, since a file uses their name otherwise"),
+    MIGRATION("stored fields that need a migration"),
+    RESEALED("secrets that the migration seals again, for which it needs the private key");
 
     final String heading;
 
     InferenceNote(String heading) {
         this.heading = heading;
+    }
+
+    /** Returns the findings about single values that a type refuses or changes. */
+    static Stream<InferenceNote> ofValues(DataShape values, InferredType type) {
+        Map<InferenceNote, Boolean> applies = Map.of(
+                AS_BOOL, type.item().equals("bool") && values.has(ValueTrait.BOOL_WORD),
+                AS_TEXT, type.item().equals("string") && !values.hasAtMost(ValueTrait.TEXT),
+                RESPELLED, (type.isFree() || type.item().equals("double")) && values.hasWithin(ValueTrait.RESPELLED),
+                NEEDS_QUOTES, type.isFree() && values.needsQuotes());
+        return applies.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey);
     }
 }

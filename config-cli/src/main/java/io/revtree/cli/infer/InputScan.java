@@ -2,16 +2,23 @@ package io.revtree.cli.infer;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.table.CsvTable;
+import io.revtree.service.table.TableFile;
 import io.revtree.service.text.InputException;
-import io.revtree.service.text.TextInput;
+import io.revtree.service.value.MapFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,33 +30,45 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The pass through directories and files that finds the children of the root, and their shapes. It holds one file at a time. */
 final class InputScan {
     private static final String KEY = "name";
+    private static final String CONTENT = "file_content";
 
+    private final ChildPaths stored;
+    private final GuessOptions guesses;
     private final DocumentFiles reader;
     private final BiConsumer<InferenceNote, String> notes;
     private final List<InferredChild> children = new ArrayList<>();
     private final Set<String> takenNames = new HashSet<>();
     private final Set<Path> visited = new HashSet<>();
 
-    InputScan(Terminal terminal, BiConsumer<InferenceNote, String> notes) {
+    InputScan(ChildPaths stored, GuessOptions guesses, Terminal terminal, BiConsumer<InferenceNote, String> notes) {
+        this.stored = stored;
+        this.guesses = guesses;
         this.reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
         this.notes = notes;
     }
 
-    /** Reads the arguments of the command, and reports the errors of all documents together. */
-    List<InferredChild> read(List<Path> arguments) {
+    /**
+     * Reads directories and files, and reports the errors of all documents together.
+     *
+     * @param target the {@linkplain InferredChild#name name} of the only argument, whose subdirectories are then skipped; null to name each after itself
+     */
+    List<InferredChild> read(List<Path> arguments, @Nullable String target, Function<String, TableFile> tables) {
         for (Path argument : arguments) {
-            if (!scan(argument)) {
+            if (!scan(argument, target, tables)) {
                 throw new CommandFault(
                         argument + (Files.exists(argument) ? " is of an unknown format" : " does not exist")
                                 + "; give a directory, or a .yaml, .yml, .json or .csv file");
             }
         }
-        reader.refuseErrors("the input", "no schema was printed");
+        reader.refuseErrors("the input", "no schema was inferred");
         if (children.isEmpty()) {
             throw new CommandFault("no .yaml, .yml, .json or .csv file was found; give the directory that has them");
         }
@@ -57,7 +76,7 @@ final class InputScan {
     }
 
     /** Reads a path unless it was read before, as through a link, and returns whether its format is known. */
-    private boolean scan(Path path) {
+    private boolean scan(Path path, @Nullable String target, Function<String, TableFile> tables) {
         try {
             if (!visited.add(path.toRealPath())) {
                 return true;
@@ -66,103 +85,166 @@ final class InputScan {
             return false;
         }
         if (Files.isDirectory(path)) {
-            directory(path);
+            directory(path, target, tables);
         } else if (DocumentFiles.isDocument(path)) {
-            reader.read(path, text -> document(path, text));
+            reader.read(path, text -> children.add(document(path, text, nameFor(path, target))));
         } else if (CsvTable.isTable(path.toString()) && Files.isRegularFile(path)) {
-            table(path);
+            children.add(table(tables.apply(path.toString()), nameFor(path, target)));
         } else {
             return false;
         }
         return true;
     }
 
-    private void directory(Path directory) {
+    private void directory(Path directory, @Nullable String target, Function<String, TableFile> tables) {
         List<Path> files = new ArrayList<>();
         List<Path> others = new ArrayList<>();
         DocumentFiles.entries(directory)
                 .forEach(entry -> (DocumentFiles.isDocument(entry) ? files : others).add(entry));
         if (!files.isEmpty()) {
-            container(directory, files);
+            children.add(container(directory, files, nameFor(directory, target)));
         }
         for (Path other : others) {
-            if (!scan(other)) {
+            if (target == null && !scan(other, null, tables)) {
                 notes.accept(InferenceNote.SKIPPED, other.toString());
             }
         }
     }
 
-    private void container(Path directory, List<Path> files) {
+    private InferredChild container(Path directory, List<Path> files, String name) {
+        PathDeclaration declared = stored.find(name);
+        if (declared != null && declared.keyFields().isEmpty()) {
+            throw new CommandFault(
+                    "/" + name + " is not a container with keys; give " + directory + " another path with --at-path");
+        }
+        String key = declared == null ? KEY : declared.keyFields().get(0);
         DataShape shape = new DataShape();
         AtomicBoolean hasOtherName = new AtomicBoolean();
         reader.readChildren(files, file -> {
-            boolean wasRefused = shape.entries != null;
-            shape.add(file.members(), file.text());
-            if (!wasRefused) {
-                shape.requireFields();
-            }
-            JsonElement name = file.members().get(KEY);
-            if (name != null && !(name.isJsonPrimitive() && file.key(1).contains(name.getAsString()))) {
+            add(file.members(), file.text(), declared, shape);
+            JsonElement own = file.members().get(key);
+            if (own != null && !(own.isJsonPrimitive() && file.key(1).contains(own.getAsString()))) {
                 hasOtherName.set(true);
             }
         });
+        if (declared == null) {
+            return withKey(directory, name, nodes(shape, DataPlace.ofNodes(name, true)), hasOtherName.get());
+        }
+        if (!hasOtherName.get()) {
+            shape.member(key).traits.add(ValueTrait.FILE_NAME);
+        }
+        return new InferredChild(directory, name, shape, true, declared.keyFields());
+    }
+
+    /** Returns a new container, whose key is {@code name} if all files or none repeat their name there. */
+    private InferredChild withKey(Path directory, String name, DataShape shape, boolean hasOtherName) {
         Map<String, DataShape> members = new LinkedHashMap<>(shape.members);
         DataShape named = members.get(KEY);
         Set<String> folded =
                 members.keySet().stream().map(InferredNames::folded).collect(Collectors.toSet());
-        boolean isNameKey =
-                named == null ? !folded.contains(KEY) : named.isOnly(ValueTrait.TEXT) && !hasOtherName.get();
-        String key = isNameKey
-                ? KEY
-                : InferredNames.numbered("file_name", "_", name -> !folded.contains(InferredNames.folded(name)));
+        boolean isNameKey = named == null
+                ? !folded.contains(KEY) && !members.containsKey(CONTENT)
+                : named.isOnly(ValueTrait.TEXT) && named.count == shape.count && !hasOtherName;
+        String key = isNameKey ? KEY : InferredNames.fileName(folded);
         // The key is the first field.
         shape.members.clear();
         shape.member(key).traits.add(ValueTrait.TEXT);
         shape.members.putAll(members);
-        String field = fieldFor(directory);
-        if (shape.member(key).count < shape.count) {
+        shape.member(key).traits.add(ValueTrait.FILE_NAME);
+        if (shape.member(key).count == 0) {
             notes.accept(
                     InferenceNote.ADDED_KEY,
-                    DataPlace.ofNodes(field, true).member(key).path());
+                    DataPlace.ofNodes(name, true).member(key).path());
         }
-        children.add(new InferredChild(directory, field, shape, true, List.of(key)));
+        return new InferredChild(directory, name, shape, true, List.of(key));
     }
 
-    /** Adds a file by itself: one node, or a list of nodes, which keep their order only without a key. */
-    private void document(Path file, JsonSource text) {
+    /** Adds a document to a shape as an import would read it. */
+    private void add(JsonObject members, JsonSource text, @Nullable PathDeclaration declared, DataShape shape) {
+        FieldDescriptor content = declared == null ? null : FileForm.content(declared.type());
+        boolean wasMap = shape.entries != null;
+        (content != null && MapFile.isMap(members, content) ? shape.member(content.getName()) : shape)
+                .add(members, text);
+        if (declared != null && !wasMap && shape.entries != null) {
+            throw new InputException(
+                    "the names at its top cannot be fields of "
+                            + declared.type().getFullName() + ": there are more than " + DataShape.NAMES_MAX
+                            + ", or one is empty or begins with [; import such files into a new container, where each can be a map");
+        }
+    }
+
+    /** Returns the shape of the nodes for new files, which may be maps. */
+    private DataShape nodes(DataShape files, DataPlace place) {
+        return guesses.isMap(files, place) ? files.asContent(CONTENT) : files;
+    }
+
+    /** Reads a file by itself: one node, or a list of nodes, which keep their order only without a key. */
+    InferredChild document(Path file, JsonSource text, String name) {
+        PathDeclaration declared = stored.find(name);
         JsonElement value = text.parse();
         DataShape shape = new DataShape();
         for (JsonElement node : value instanceof JsonArray list ? list : List.of(value)) {
-            if (!node.isJsonObject()) {
+            if (!(node instanceof JsonObject members)) {
                 throw new InputException(
                         "it is neither a node nor a list of nodes; put the content below a name such as items");
             }
-            shape.add(node, text);
+            add(members, text, declared, shape);
         }
-        shape.requireFields();
-        children.add(new InferredChild(file, fieldFor(file), shape, value.isJsonArray(), List.of()));
+        if (declared != null) {
+            return new InferredChild(file, name, shape, declared.isContainer(), declared.keyFields());
+        }
+        if (value.isJsonArray() && shape.entries != null) {
+            throw new InputException(
+                    "the names in its elements cannot be fields; put the list below a name such as items");
+        }
+        return new InferredChild(
+                file,
+                name,
+                value.isJsonArray() ? shape : nodes(shape, DataPlace.ofNodes(name, false)),
+                value.isJsonArray(),
+                List.of());
     }
 
-    private void table(Path file) {
-        String name = file.toString();
-        CsvTable table =
-                CsvTable.read(TextInput.bytes(name, InputStream.nullInputStream()), name, null, heading -> false);
+    InferredChild table(TableFile file, String name) {
+        PathDeclaration declared = stored.find(name);
+        Predicate<String> isHeading =
+                cell -> declared != null && StoredFields.named(declared.type(), cell, true) != null;
+        CsvTable table = CsvTable.read(file.bytes().toByteArray(), file.name(), file.charset(), isHeading)
+                .without(file.skipped());
         table.notes().forEach(note -> notes.accept(InferenceNote.TABLE, note));
+        if (declared != null && table.header().cells().stream().noneMatch(isHeading.or("_path"::equalsIgnoreCase))) {
+            // The row may have secrets, which must not become the names of fields.
+            throw new CommandFault(file.name() + " has no heading that is a field of "
+                    + declared.type().getFullName() + "; put names above the columns");
+        }
         try {
-            children.add(new TableShape(table).child(file, fieldFor(file)));
+            InferredChild child = new TableShape(table).child(Path.of(file.name()), name);
+            return declared == null
+                    ? child
+                    : new InferredChild(
+                            child.source(), name, child.shape(), declared.isContainer(), declared.keyFields());
         } catch (InputException e) {
-            throw new CommandFault(name + ": " + e.getMessage(), e);
+            throw new CommandFault(file.name() + ": " + e.getMessage(), e);
         }
     }
 
-    /** Returns a new name for a field of the root. If the name of the path is taken, that of its directory goes in front. */
-    private String fieldFor(Path source) {
+    /** Returns the target, or else a field of the root. If another source has the name of the path, that of its directory goes in front. */
+    private String nameFor(Path source, @Nullable String target) {
+        if (target != null) {
+            return target;
+        }
         Path path = source.toAbsolutePath().normalize();
         String last = Objects.toString(path.getFileName(), "");
         String name = InferredNames.snake(Files.isDirectory(path) ? last : last.substring(0, last.lastIndexOf('.')));
-        if (takenNames.contains(InferredNames.folded(name)) && path.getNameCount() > 1) {
-            name = InferredNames.snake(path.getName(path.getNameCount() - 2) + "_" + name);
+        if (path.getNameCount() > 1) {
+            String longer = InferredNames.snake(path.getName(path.getNameCount() - 2) + "_" + name);
+            name = takenNames.contains(InferredNames.folded(name)) || stored.find(longer) != null ? longer : name;
         }
-        return InferredNames.numbered(name, "_", each -> takenNames.add(InferredNames.folded(each)));
+        String free = InferredNames.numbered(name, "_", each -> takenNames.add(InferredNames.folded(each)));
+        return stored.root().children().stream()
+                .map(PathDeclaration::name)
+                .filter(each -> InferredNames.folded(each).equals(InferredNames.folded(free)))
+                .findFirst()
+                .orElse(free);
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.DataPlace;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,12 +1,10 @@
 package io.revtree.cli.infer;
 
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,9 +13,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
@@ -59,8 +60,6 @@ final class LikelySecrets {
                 || (text.startsWith("$") && PASSWORD_HASH.matcher(text).lookingAt())
                 || (text.contains("://") && URL_WITH_PASSWORD.matcher(text).find());
     }
-
-
 
     /** Gives the likely secrets in a shape the trait {@link ValueTrait#SECRET}. */
     static void mark(DataShape shape, DataPlace place) {
@@ -128,7 +127,6 @@ final class LikelySecrets {
                 .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
     }
 
-
     /** Adds the traits of a text to those of its place. */
     static void collect(String text, Set<ValueTrait> traits) {
         traits.add(ValueTrait.TEXT);
@@ -145,9 +143,9 @@ final class LikelySecrets {
      */
     static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
         String value = scalars.apply("value");
-        if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && isSecretName(name))) {
+        if (value != null
+                && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && isSecretName(name))) {
             shape.member("value").traits.add(ValueTrait.SECRET);
         }
     }
-
 }

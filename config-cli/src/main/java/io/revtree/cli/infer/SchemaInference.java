@@ -1,8 +1,16 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.infer.InferredMessage.InferredField;
-import io.revtree.cli.infer.InferredMessage.InferredType;
-import io.revtree.internal.bridge.StoredFiles;
+import com.google.protobuf.DescriptorProtos.FieldOptions;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredMessage;
+import io.revtree.cli.draft.InferredMessage.InferredField;
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.InferredType;
+import io.revtree.cli.draft.InferredType.Cardinality;
+import io.revtree.options.ChildNode;
+import io.revtree.options.Options;
+import io.revtree.options.RulesProto;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,67 +48,107 @@ final class SchemaInference {
 
     private final BiConsumer<InferenceNote, String> notes;
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
-    private boolean needsPlainSpelling;
+    private final GuessOptions guesses;
 
     /** The properties that places must have in common to share a message. */
     private record Signature(Set<InferredField> fields, String noun) {}
 
-    SchemaInference(BiConsumer<InferenceNote, String> notes) {
+    SchemaInference(GuessOptions guesses, BiConsumer<InferenceNote, String> notes) {
+        this.guesses = guesses;
         this.notes = notes;
     }
 
-    /** Returns the .proto text of a root with these children. */
-    String proto(List<InferredChild> children) {
-        InferredMessage root =
-                new InferredMessage(children.stream().map(this::child).toList());
-        return new InferredProto(root).text(needsPlainSpelling);
-    }
-
-    private InferredField child(InferredChild child) {
-        DataPlace place = DataPlace.ofNodes(child.name(), child.isContainer());
-        LikelySecrets.mark(child.shape(), place);
-        Map<String, String> names = InferredNames.fields(child.shape().members.keySet());
-        String key = child.key().stream().map(names::get).collect(Collectors.joining(","));
+    /** Returns a new child field. */
+    InferredField child(InferredChild guessed, String field) {
+        InferredChild child = guesses.keyed(guessed);
+        DataShape shape = child.shape();
+        String key = child.key().stream()
+                .map(InferredNames.fields(shape.members.keySet(), Set.of(), shape.has(ValueTrait.COLUMNS))::get)
+                .collect(Collectors.joining(","));
         if (child.isContainer() && key.isEmpty()) {
             notes.accept(InferenceNote.NO_KEY, "/" + child.name());
+        } else if (child.isContainer() && !Files.isDirectory(child.source())) {
+            notes.accept(InferenceNote.KEY, "/" + child.name() + "=" + key);
         }
-        child.key().forEach(name -> child.shape().member(name).traits.remove(ValueTrait.SECRET));
+        child.key().forEach(name -> shape.member(name).traits.remove(ValueTrait.SECRET));
+        InferredType type = message(shape, DataPlace.ofNodes(child.name(), child.isContainer()), child.key());
         return new InferredField(
-                message(child.shape(), place, child.key()).within(child.isContainer() ? "repeated " : "", ""),
-                child.name(),
-                List.of("(revtree.child_node) = {" + (key.isEmpty() ? "" : "key: \"" + key + "\"") + "}"));
+                child.isContainer() ? type.as(Cardinality.LIST) : type,
+                field,
+                null,
+                FieldOptions.newBuilder()
+                        .setExtension(
+                                Options.childNode,
+                                ChildNode.newBuilder().setKey(key).build())
+                        .build());
     }
 
-    private InferredType message(DataShape shape, DataPlace place, List<String> key) {
-        Map<String, String> names = InferredNames.fields(shape.members.keySet());
+    /**
+     * Returns a field for each member of a shape.
+     *
+     * @param places returns the place of a member
+     * @param taken the folded names of the message's other fields
+     */
+    List<InferredField> fields(
+            DataShape shape, Function<String, DataPlace> places, List<String> key, Set<String> taken) {
+        Map<String, String> names = InferredNames.fields(shape.members.keySet(), taken, shape.has(ValueTrait.COLUMNS));
         Set<String> renamed = names.keySet().stream()
                 .filter(name -> !name.equals(names.get(name)))
                 .map(InferredNames::folded)
                 .collect(Collectors.toSet());
         List<InferredField> fields = new ArrayList<>();
         shape.members.forEach((name, member) -> {
-            boolean isTextKey = key.contains(name) && member.isOnly(ValueTrait.TEXT);
-            InferredType type = isTextKey ? new InferredType("string", null, false) : field(member, place.member(name));
-            List<String> options = new ArrayList<>();
+            DataPlace place = places.apply(name);
+            guesses.overruleSecret(member, place);
+            if (shape.has(ValueTrait.COLUMNS)
+                    && member.has(ValueTrait.SECRET)
+                    && member.traits.remove(ValueTrait.NUMBER)) {
+                member.traits.add(ValueTrait.TEXT); // a cell has no type to keep
+            }
+            InferredType type = key.contains(name) && member.isOnly(ValueTrait.TEXT)
+                    ? InferredType.of("string").as(Cardinality.ALWAYS)
+                    : field(member, place);
             // Beside a renamed fooBar, foo_bar must give up its default JSON name.
-            if (renamed.contains(InferredNames.folded(name))) {
-                needsPlainSpelling = true;
-                options.add("json_name = " + StoredFiles.quoted(name));
-            }
-            mergeKey(member, type).ifPresent(field -> options.add("(revtree.merge_key) = \"" + field + "\""));
-            if (type.isSecret()) {
-                options.add("(revtree.secret) = true");
-                notes.accept(InferenceNote.SECRET, place.member(name).path());
-            }
-            fields.add(new InferredField(type, Objects.requireNonNull(names.get(name)), options));
+            fields.add(new InferredField(
+                    type,
+                    Objects.requireNonNull(names.get(name)),
+                    renamed.contains(InferredNames.folded(name)) ? name : null,
+                    options(member, place, type)));
         });
+        return fields;
+    }
+
+    private FieldOptions options(DataShape shape, DataPlace place, InferredType type) {
+        FieldOptions.Builder options = FieldOptions.newBuilder();
+        if (type.message() != null) {
+            guesses.mergeKey(shape, place, mergeKey(shape, type)).ifPresent(field -> {
+                options.setExtension(RulesProto.mergeKey, field);
+                notes.accept(InferenceNote.MERGE_KEY, place.path() + "=" + field);
+            });
+        }
+        if (type.isSecret()) {
+            options.setExtension(RulesProto.secret, true);
+            notes.accept(InferenceNote.SECRET, place.path());
+        }
+        if (shape.has(ValueTrait.FILE_NAME)) {
+            // False is stated too, since an extension marks the keys of release 0.4, which state neither.
+            options.setExtension(Options.fileName, shape.count == 0);
+        }
+        if (shape.has(ValueTrait.FILE_CONTENT)) {
+            options.setExtension(Options.fileContent, true);
+        }
+        return options.build();
+    }
+
+    private InferredType message(DataShape shape, DataPlace place, List<String> key) {
+        List<InferredField> fields = fields(shape, place::member, key, Set.of());
         boolean isDistinctive =
                 fields.stream().filter(field -> !GENERIC.contains(field.name())).count() >= 2;
         InferredMessage message = messages.computeIfAbsent(
                 new Signature(Set.copyOf(fields), isDistinctive ? "" : InferredNames.noun(place.name())),
                 unused -> new InferredMessage(fields));
         message.places.add(place);
-        return new InferredType("%s", message, false);
+        return new InferredType(Cardinality.OPTIONAL, "", message, false);
     }
 
     /** Returns the field that identifies the elements of a list: a unique one that is named like a key. */
@@ -110,7 +159,9 @@ final class SchemaInference {
             return Optional.empty();
         }
         List<String> candidates = element.fields.stream()
-                .filter(field -> !field.type().isSecret() && field.type().text().matches("optional (string|int..)"))
+                .filter(field -> !field.type().isSecret()
+                        && field.type().cardinality() == Cardinality.OPTIONAL
+                        && field.type().item().matches("string|int.."))
                 .map(InferredField::name)
                 .filter(unique::contains)
                 .toList();
@@ -123,91 +174,95 @@ final class SchemaInference {
     }
 
     private InferredType field(DataShape shape, DataPlace place) {
-        InferredType collection = collection(shape, place);
-        InferredType type = collection == null ? single(shape, place, false) : collection;
-        if ((shape.has(ValueTrait.NULL) && !type.text().equals("google.protobuf.Value"))
-                || (collection != null && shape.has(ValueTrait.EMPTY))) {
+        // Only free JSON keeps a null or an empty collection, but it is no gain if it refuses another value.
+        boolean mayBeFree = !shape.needsQuotes();
+        Cardinality cardinality = cardinality(shape, place);
+        if (mayBeFree && shape.has(ValueTrait.NULL)) {
+            return free(InferredType.VALUE, shape, place);
+        }
+        if (mayBeFree && shape.has(ValueTrait.EMPTY) && cardinality != Cardinality.OPTIONAL) {
+            return free(cardinality == Cardinality.LIST ? InferredType.LIST_VALUE : InferredType.STRUCT, shape, place);
+        }
+        InferredType type = (cardinality == Cardinality.OPTIONAL
+                        ? single(shape, place)
+                        : item(shape.itemsOf(cardinality), place.item()))
+                .as(cardinality);
+        if (type.isMap()) {
+            notes.accept(InferenceNote.MAP, place.path());
+        }
+        if (shape.losesValuesIn(type)) {
             notes.accept(InferenceNote.DROPPED, place.path());
         }
-        // Without presence, an export would leave out false, 0 and the empty text.
-        return type.text().matches("\\w+") ? type.within("optional ", "") : type;
+        return type;
     }
 
-    private @Nullable InferredType collection(DataShape shape, DataPlace place) {
-        if (shape.isOnly(ValueTrait.LIST) && shape.elements != null) {
-            return single(shape.elements, place.item(), true).within("repeated ", "");
+    private Cardinality cardinality(DataShape shape, DataPlace place) {
+        if (shape.isOnly(ValueTrait.OBJECT) && guesses.isMap(shape, place)) {
+            return shape.has(ValueTrait.TEXT_NAMES) ? Cardinality.TEXT_MAP : Cardinality.INTEGER_MAP;
         }
-        if (shape.isOnly(ValueTrait.OBJECT) && (shape.entries != null || LikelyMaps.isMap(shape, place))) {
-            needsPlainSpelling |= !shape.has(ValueTrait.TEXT_NAMES);
-            return single(shape.becomeMap(), place.item(), true)
-                    .within(shape.has(ValueTrait.TEXT_NAMES) ? "map<string, " : "map<int32, ", ">");
-        }
-        return null;
+        return shape.isOnly(ValueTrait.LIST) ? Cardinality.LIST : Cardinality.OPTIONAL;
     }
 
-    /** Returns a type that is neither repeated nor a map. For an item of these, null is a value rather than absence. */
-    private InferredType single(DataShape shape, DataPlace place, boolean isItem) {
-        if (isItem && shape.has(ValueTrait.NULL)) {
-            return free("Value", shape, place);
+    /** Returns the type of the values of a list or a map, which can be neither absent nor a map. */
+    private InferredType item(DataShape shape, DataPlace place) {
+        boolean isMap = shape.isOnly(ValueTrait.OBJECT) && guesses.isMap(shape, place);
+        if (shape.has(ValueTrait.NULL)) {
+            return free(InferredType.VALUE, shape, place);
         }
+        return isMap && !shape.needsQuotes() ? free(InferredType.STRUCT, shape, place) : single(shape, place);
+    }
+
+    /** Returns a type that is neither repeated nor a map. */
+    private InferredType single(DataShape shape, DataPlace place) {
         if (shape.isOnly(ValueTrait.OBJECT)) {
-            return shape.members.isEmpty() ? free("Struct", shape, place) : message(shape, place, List.of());
+            return shape.members.isEmpty() ? free(InferredType.STRUCT, shape, place) : message(shape, place, List.of());
         }
-        String scalar = shape.isScalar() ? scalar(shape, place) : null;
+        String scalar = shape.isScalar() ? scalar(shape) : null;
         return scalar == null
-                ? free(shape.isOnly(ValueTrait.LIST) ? "ListValue" : "Value", shape, place)
-                : new InferredType(scalar, null, scalar.equals("string") && shape.has(ValueTrait.SECRET));
+                ? free(shape.isOnly(ValueTrait.LIST) ? InferredType.LIST_VALUE : InferredType.VALUE, shape, place)
+                : noted(
+                        new InferredType(
+                                Cardinality.OPTIONAL,
+                                scalar,
+                                null,
+                                scalar.equals("string") && shape.has(ValueTrait.SECRET)),
+                        shape,
+                        place);
     }
 
     /** Returns the scalar type of a shape; null if only free JSON holds all its values. */
-    private @Nullable String scalar(DataShape shape, DataPlace place) {
+    private static @Nullable String scalar(DataShape shape) {
         if (shape.isOnly(ValueTrait.BOOL)) {
-            if (shape.has(ValueTrait.BOOL_WORD)) {
-                needsPlainSpelling = true;
-                notes.accept(InferenceNote.AS_BOOL, place.path());
-            }
+
             return "bool";
         }
         if (shape.isOnly(ValueTrait.NUMBER) && !shape.has(ValueTrait.FRACTION) && !shape.has(ValueTrait.SECRET)) {
-            needsPlainSpelling |= shape.has(ValueTrait.BEYOND_INT32);
+
             return shape.has(ValueTrait.BEYOND_INT32) ? "int64" : "int32";
         }
-        if (needsQuotes(shape)) {
-            notes.accept(InferenceNote.AS_TEXT, place.path());
+        if (shape.needsQuotes() || (shape.has(ValueTrait.SECRET) && shape.has(ValueTrait.RESPELLED))) {
+
             return "string";
         }
-        if (shape.isOnly(ValueTrait.NUMBER)) {
-            noteRespelled(shape, place);
+        if (shape.isOnly(ValueTrait.NUMBER) && !shape.has(ValueTrait.SECRET)) {
+
             return "double";
         }
-        return shape.isOnly(ValueTrait.TEXT) && !shape.has(ValueTrait.TILDE) ? "string" : null;
+        return shape.isOnly(ValueTrait.TEXT) ? "string" : null;
     }
 
     private InferredType free(String type, DataShape shape, DataPlace place) {
         boolean isUnknown = shape.members.isEmpty()
                 && shape.items().findAny().isEmpty()
                 && Set.of(ValueTrait.OBJECT, ValueTrait.LIST).containsAll(shape.kinds());
-        notes.accept(
-                needsQuotes(shape)
-                        ? InferenceNote.NEEDS_QUOTES
-                        : isUnknown ? InferenceNote.UNKNOWN : InferenceNote.MIXED,
-                place.path());
-        noteRespelled(shape, place);
-        return new InferredType("google.protobuf." + type, null, shape.hasWithin(ValueTrait.SECRET));
+        notes.accept(isUnknown ? InferenceNote.UNKNOWN : InferenceNote.MIXED, place.path());
+
+        return noted(
+                new InferredType(Cardinality.OPTIONAL, type, null, shape.hasWithin(ValueTrait.SECRET)), shape, place);
     }
 
-    /** Returns whether free JSON refuses a value of a shape. Only texts can be sealed. */
-    private static boolean needsQuotes(DataShape shape) {
-        return shape.hasWithin(ValueTrait.AMBIGUOUS)
-                || shape.hasWithin(ValueTrait.BOOL_WORD)
-                || shape.hasWithin(ValueTrait.BEYOND_DOUBLE)
-                || (shape.hasWithin(ValueTrait.SECRET)
-                        && (shape.hasWithin(ValueTrait.NUMBER) || shape.hasWithin(ValueTrait.BOOL)));
-    }
-
-    private void noteRespelled(DataShape shape, DataPlace place) {
-        if (shape.hasWithin(ValueTrait.RESPELLED)) {
-            notes.accept(InferenceNote.RESPELLED, place.path());
-        }
+    private InferredType noted(InferredType type, DataShape shape, DataPlace place) {
+        InferenceNote.ofValues(shape, type).forEach(note -> notes.accept(note, place.path()));
+        return type;
     }
 }

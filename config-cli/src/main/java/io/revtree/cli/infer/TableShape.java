@@ -1,6 +1,8 @@
 package io.revtree.cli.infer;
 
 import com.google.gson.JsonPrimitive;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredNames;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.table.CsvTable.Row;

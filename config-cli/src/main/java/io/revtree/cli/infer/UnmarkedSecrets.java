@@ -1,20 +1,23 @@
 package io.revtree.cli.infer;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.Set;
-import io.revtree.service.request.Edit;
-import java.util.stream.Collectors;
-import io.revtree.Schema;
-import java.util.Objects;
 import com.google.protobuf.Descriptors.Descriptor;
-import io.revtree.service.request.Patch;
-import java.util.List;
-import java.util.LinkedHashMap;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.LinkedHashSet;
-import io.revtree.internal.proto.json.JsonCodec;
 import com.google.protobuf.Message;
+import io.revtree.Schema;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** The search of an import for likely secrets that the schema does not mark. It judges each name once, however many nodes have it. */
 public final class UnmarkedSecrets {
     private static final int PLACES_SHOWN_MAX = 5;
@@ -30,7 +33,10 @@ public final class UnmarkedSecrets {
     public static List<String> warnings(List<Edit> edits, Schema schema) {
         UnmarkedSecrets search = new UnmarkedSecrets(schema);
         for (Edit edit : edits) {
-            nodes(edit).forEach(node -> search.add(node, search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
+            nodes(edit)
+                    .forEach(node -> search.add(
+                            node,
+                            search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
         }
         Set<String> places = new LinkedHashSet<>();
         search.shapes.forEach((type, shape) -> {
@@ -39,10 +45,12 @@ public final class UnmarkedSecrets {
             collect(shape, place, places);
         });
         int more = places.size() - PLACES_SHOWN_MAX;
-        return places.isEmpty() ? List.of() : List.of("likely secrets are not marked, so the history keeps them in plain text: "
-                + places.stream().limit(PLACES_SHOWN_MAX).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "")
-                + "; mark their fields with schema --secret, and replace those that were committed");
+        return places.isEmpty()
+                ? List.of()
+                : List.of("likely secrets are not marked, so the history keeps them in plain text: "
+                        + places.stream().limit(PLACES_SHOWN_MAX).collect(Collectors.joining(", "))
+                        + (more > 0 ? " and " + more + " more" : "")
+                        + "; mark their fields with schema --secret, and replace those that were committed");
     }
 
     private static List<Message> nodes(Edit edit) {
@@ -106,7 +114,8 @@ public final class UnmarkedSecrets {
     }
 
     private static @Nullable String textOf(@Nullable Object value) {
-        if (value instanceof Message free && free.getDescriptorForType().getFullName().equals("google.protobuf.Value")) {
+        if (value instanceof Message free
+                && free.getDescriptorForType().getFullName().equals("google.protobuf.Value")) {
             return (String) free.getField(free.getDescriptorForType().findFieldByName("string_value"));
         }
         return value instanceof String text ? text : null;

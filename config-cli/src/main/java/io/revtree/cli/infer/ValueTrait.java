@@ -17,19 +17,28 @@ enum ValueTrait {
     /** A scalar that only a string field accepts, such as {@code 010} or a number of thirty digits. */
     AMBIGUOUS,
     NULL,
-    /** A null that a string field would take for a text, such as {@code ~}. */
-    TILDE,
+
     /** A bool of YAML 1.1, such as {@code yes}, which free JSON refuses. */
     BOOL_WORD,
     EMPTY,
     FRACTION,
+    NEGATIVE,
     BEYOND_INT32,
+    BEYOND_UINT32,
     /** An integer of which a double may lose digits. */
     BEYOND_DOUBLE,
     /** A number that may be meant as a text, such as the version {@code 1.10}. */
     RESPELLED,
     /** An object with a name that is not an integer without quotes. */
     TEXT_NAMES,
+    /** An object with a name that is a {@link #NON_LITERAL}. */
+    NON_LITERAL_NAMES,
+    /** A text that spells neither a number nor a bool. */
+    NON_LITERAL,
+    /** A key that is the name of its file. Its count is that of the files which repeat it. */
+    FILE_NAME,
+    /** The whole of a file that is a map. */
+    FILE_CONTENT,
     /** An object whose members are columns of a table, and so never a map. */
     COLUMNS,
     /** A text that cannot be a secret: a public key, or a placeholder for a variable. */
@@ -47,6 +56,13 @@ enum ValueTrait {
     private static final int NUMBER_LENGTH_MAX = 100;
     private static final Pattern INTEGER = Pattern.compile("[-+]?\\d++");
     private static final Pattern ODD_FRACTION = Pattern.compile("\\.\\d+0$|^\\d+[eE]\\d|\\d{18}");
+
+    private static final Pattern NUMBER_OR_BOOL =
+            Pattern.compile("true|false|NaN|-?(Infinity|(0|[1-9]\\d*+)(\\.\\d++)?)");
+
+    static boolean isNonLiteral(String text) {
+        return !NUMBER_OR_BOOL.matcher(text).matches();
+    }
 
     /** Adds the traits of a scalar or of null to a set. */
     static void collect(JsonElement written, Set<ValueTrait> traits) {
@@ -66,12 +82,18 @@ enum ValueTrait {
             return;
         }
         if (!(value instanceof JsonPrimitive typed)) {
-            traits.addAll(written.isJsonNull() ? Set.of(NULL) : Set.of(NULL, TILDE));
+            traits.add(NULL);
         } else if (typed.isBoolean()) {
             traits.add(BOOL);
         } else if (typed.isNumber()) {
             traits.addAll(ofNumber(typed.getAsString()));
+            if (typed.getAsString().startsWith("-")) {
+                traits.add(NEGATIVE);
+            }
         } else {
+            if (!traits.contains(NON_LITERAL) && isNonLiteral(typed.getAsString())) {
+                traits.add(NON_LITERAL);
+            }
             LikelySecrets.collect(typed.getAsString(), traits);
         }
     }
@@ -82,10 +104,13 @@ enum ValueTrait {
         }
         if (INTEGER.matcher(text).matches()) {
             int bits = new BigInteger(text).bitLength();
-            if (bits <= DOUBLE_BITS) {
+            if (bits <= Integer.SIZE) {
                 return bits < Integer.SIZE ? Set.of(NUMBER) : Set.of(NUMBER, BEYOND_INT32);
             }
-            return bits < Long.SIZE ? Set.of(NUMBER, BEYOND_INT32, BEYOND_DOUBLE) : Set.of(AMBIGUOUS);
+            if (bits <= DOUBLE_BITS) {
+                return Set.of(NUMBER, BEYOND_INT32, BEYOND_UINT32);
+            }
+            return bits < Long.SIZE ? Set.of(NUMBER, BEYOND_INT32, BEYOND_UINT32, BEYOND_DOUBLE) : Set.of(AMBIGUOUS);
         }
         double number = Double.parseDouble(text);
         if (!Double.isFinite(number) || (number == 0 && text.matches("[-+0.]*[1-9].*"))) {

@@ -1,6 +1,7 @@
 /**
- * The {@code infer} command. {@code InputScan} reduces files to a {@code DataShape} for each container, {@code SchemaInference} chooses
- * messages and fields for the shapes, and {@code InferredProto} names and prints them.
+ * The {@code infer} command. In a {@code SchemaExtender}, {@code InputScan} reduces files to a {@code DataShape} for each container, and
+ * {@code SchemaGrowth} compares these with the stored schema. {@code SchemaInference} chooses new fields, and {@code WiderTypes} the types
+ * of stored ones.
  */
 @NullMarked
 package io.revtree.cli.infer;

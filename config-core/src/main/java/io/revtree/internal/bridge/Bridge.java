@@ -1,5 +1,6 @@
 package io.revtree.internal.bridge;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -88,6 +89,11 @@ public interface Bridge {
     /** Returns the changes between two stored schemas. */
     static List<SchemaChange> changes(Schema older, Schema newer) {
         return SchemaEvolution.changes(CORE.compiled(older), CORE.compiled(newer));
+    }
+
+    /** Returns whether a migration has freed a number of a stored message. */
+    static boolean frees(Schema schema, Descriptor type, int number) {
+        return CORE.compiled(schema).migrations().frees(type, number);
     }
 
     /** Returns whether a stored schema has migrations. */

@@ -128,7 +128,7 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
     }
 
     /** Returns this table with nothing in the columns of some headings. */
-    CsvTable without(List<String> headings) {
+    public CsvTable without(List<String> headings) {
         Set<Integer> skipped = IntStream.range(0, header.width())
                 .filter(i -> headings.stream().anyMatch(header.cell(i)::equalsIgnoreCase))
                 .boxed()

@@ -1,4 +1,4 @@
-package io.revtree.cli.infer;
+package io.revtree.cli.draft;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,16 +11,17 @@ import java.util.stream.Stream;
  * @param names the names from the container down to here, in snake case; in the singular for the items of a collection
  * @param separator the text between the path and the name of a member
  */
-record DataPlace(String path, List<String> names, String separator) {
-    /** Returns the place of a child of the root, or of all children of its container. */
-    static DataPlace ofNodes(String field, boolean isContainer) {
+public record DataPlace(String path, List<String> names, String separator) {
+    /** Returns the place of a child field, or of all children of its container. The path has no leading slash. */
+    public static DataPlace ofNodes(String path, boolean isContainer) {
+        String field = InferredNames.snake(path.substring(path.lastIndexOf('/') + 1));
         return new DataPlace(
-                "/" + field + (isContainer ? "/*" : ""),
+                "/" + path + (isContainer ? "/*" : ""),
                 List.of(isContainer ? InferredNames.singular(field) : field),
                 " ");
     }
 
-    DataPlace member(String name) {
+    public DataPlace member(String name) {
         return new DataPlace(
                 path + separator + name,
                 Stream.concat(names.stream(), Stream.of(InferredNames.snake(name)))
@@ -29,13 +30,13 @@ record DataPlace(String path, List<String> names, String separator) {
     }
 
     /** Returns the place of the elements of a list, or of the values of a map. */
-    DataPlace item() {
+    public DataPlace item() {
         List<String> singular = new ArrayList<>(names);
         singular.set(names.size() - 1, InferredNames.singular(name()));
         return new DataPlace(path + "[*]", singular, ".");
     }
 
-    String name() {
+    public String name() {
         return names.get(names.size() - 1);
     }
 }

@@ -1,29 +1,29 @@
-package io.revtree.cli.infer;
+package io.revtree.cli.draft;
 
-import io.revtree.cli.infer.InferredMessage.InferredField;
+import io.revtree.cli.draft.InferredMessage.InferredField;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The .proto text of inferred messages. Each message follows its first user, and has the shortest name that tells it from the others. */
-final class InferredProto {
-    private final InferredMessage root;
+/** The names of inferred messages. Each has the shortest one that tells it from the others. */
+final class MessageNames {
 
-    /** The messages below the root in the order of the text, each with its possible names from the shortest to the longest. */
+    /** The messages in the order of the text, each with its possible names from the shortest to the longest. */
     private final Map<InferredMessage, List<String>> candidates = new LinkedHashMap<>();
 
     private final Map<InferredMessage, String> names = new HashMap<>();
-    private final Set<String> taken = new HashSet<>(Set.of("root"));
+    private final Set<String> taken;
 
-    InferredProto(InferredMessage root) {
-        this.root = root;
-        collect(root);
+    /** Names the messages below some fields, and adds the names to those that are taken, which are {@linkplain InferredNames#folded folded}. */
+    MessageNames(List<InferredField> fields, Set<String> taken) {
+        this.taken = taken;
+        collect(fields);
         Map<String, Long> claims = candidates.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
@@ -45,15 +45,15 @@ final class InferredProto {
                 });
     }
 
-    private void collect(InferredMessage message) {
-        for (InferredField field : message.fields) {
-            if (field.type().text().startsWith("map<")) {
+    private void collect(List<InferredField> fields) {
+        for (InferredField field : fields) {
+            if (field.type().isMap()) {
                 taken.add(InferredNames.folded(field.name() + "Entry"));
             }
             InferredMessage inner = field.type().message();
             if (inner != null && !candidates.containsKey(inner)) {
                 candidates.put(inner, candidates(inner));
-                collect(inner);
+                collect(inner.fields);
             }
         }
     }
@@ -98,43 +98,12 @@ final class InferredProto {
                 .orElseThrow();
     }
 
-    String text(boolean needsPlainSpelling) {
-        StringBuilder body = new StringBuilder("""
-
-                message Root {
-                  // Merge changes to one list by element.
-                  option (revtree.deep_merge) = true;
-
-                """);
-        appendFields(root, body);
-        for (InferredMessage message : candidates.keySet()) {
-            body.append("\nmessage ").append(names.get(message)).append(" {\n");
-            appendFields(message, body);
-        }
-        return """
-                // Inferred by revtree infer. Check the types, keys and secrets before the first import.
-                syntax = "proto3";
-
-                package config;
-
-                """
-                + (body.indexOf("google.protobuf.") < 0 ? "" : "import \"google/protobuf/struct.proto\";\n")
-                + "import \"revtree/options.proto\";\nimport \"revtree/rules.proto\";\n"
-                + (needsPlainSpelling
-                        ? "\n// Export json_name as the name, and integers without quotes. Read yes and no as bools.\noption (revtree.plain_spelling) = true;\n"
-                        : "")
-                + body;
+    /** Returns the messages, each behind its first user. */
+    Set<InferredMessage> messages() {
+        return candidates.keySet();
     }
 
-    private void appendFields(InferredMessage message, StringBuilder text) {
-        int number = 0;
-        for (InferredField field : message.fields) {
-            String type = field.type()
-                    .text()
-                    .replace("%s", names.getOrDefault(field.type().message(), ""));
-            String options = field.options().isEmpty() ? "" : " [" + String.join(", ", field.options()) + "]";
-            text.append("  " + type + " " + field.name() + " = " + ++number + options + ";\n");
-        }
-        text.append("}\n");
+    String of(InferredMessage message) {
+        return Objects.requireNonNull(names.get(message));
     }
 }

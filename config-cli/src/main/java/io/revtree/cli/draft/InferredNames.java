@@ -1,4 +1,4 @@
-package io.revtree.cli.infer;
+package io.revtree.cli.draft;
 
 import java.text.Normalizer;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The conversion of the names in documents to those of fields and messages. */
-final class InferredNames {
+public final class InferredNames {
     private static final Pattern IDENTIFIER = Pattern.compile("_*+[A-Za-z]\\w*+");
     private static final Pattern WORD_BOUNDARY =
             Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
@@ -23,7 +23,7 @@ final class InferredNames {
     private InferredNames() {}
 
     /** Returns a name as an identifier of lower-case words between underscores. */
-    static String snake(String name) {
+    public static String snake(String name) {
         String words = WORD_BOUNDARY
                 .splitAsStream(ACCENT.matcher(Normalizer.normalize(name.replace("ß", "ss"), Normalizer.Form.NFD))
                         .replaceAll(""))
@@ -33,27 +33,28 @@ final class InferredNames {
         return words.isEmpty() ? "field" : Character.isDigit(words.charAt(0)) ? "field_" + words : words;
     }
 
-    static List<String> words(String snake) {
+    public static List<String> words(String snake) {
         return List.of(snake.split("_", -1));
     }
 
-    static String lastWord(String snake) {
+    public static String lastWord(String snake) {
         return snake.substring(snake.lastIndexOf('_') + 1);
     }
 
     /** Returns the last word that says what a thing is: prefix for a prefix list. */
-    static String noun(String snake) {
+    public static String noun(String snake) {
         return lastWord(snake.replaceFirst("_(list|config|settings|options)$", ""));
     }
 
     /** Returns a name in snake case as that of a message. */
-    static String pascal(String snake) {
+    public static String pascal(String snake) {
         return words(snake).stream()
+                .filter(word -> !word.isEmpty())
                 .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 .collect(Collectors.joining());
     }
 
-    static String singular(String snake) {
+    public static String singular(String snake) {
         if (NOT_PLURAL.matcher(snake).matches()) {
             return snake;
         }
@@ -63,22 +64,30 @@ final class InferredNames {
     }
 
     /** Returns whether protoc and the JSON codec accept a name as that of a field's member. */
-    static boolean canBeJsonName(String name) {
+    public static boolean canBeJsonName(String name) {
         return !name.isEmpty() && !name.startsWith("[") && name.indexOf('\0') < 0 && !name.equals("@unknown");
     }
 
     /** Returns a name without the differences that protoc or a table may ignore. */
-    static String folded(String name) {
+    public static String folded(String name) {
         return name.replace("_", "").toLowerCase(Locale.ROOT);
     }
 
     /** Returns the field for each name of an object. A name is kept if it is an identifier, and unlike the others. */
-    static Map<String, String> fields(Set<String> names) {
+    public static Map<String, String> fields(Set<String> names) {
+        return fields(names, Set.of(), false);
+    }
+
+    /** Returns the fields for further names of a message, beside some folded names. Those of columns are in snake case. */
+    public static Map<String, String> fields(Set<String> names, Set<String> others, boolean areColumns) {
         Map<String, String> fields = new HashMap<>();
-        Set<String> taken = new HashSet<>();
+        Set<String> taken = new HashSet<>(others);
         for (String name : names) {
             // For a map x, protoc declares a message XEntry beside the fields.
-            if (IDENTIFIER.matcher(name).matches() && !name.matches("[A-Z].*Entry") && taken.add(folded(name))) {
+            if (IDENTIFIER.matcher(name).matches()
+                    && !name.matches("[A-Z].*Entry")
+                    && (!areColumns || name.equals(snake(name)))
+                    && taken.add(folded(name))) {
                 fields.put(name, name);
             }
         }
@@ -88,11 +97,16 @@ final class InferredNames {
     }
 
     /** Returns the name if it is free, and otherwise the first free one with a number. */
-    static String numbered(String name, String separator, Predicate<String> isFree) {
+    public static String numbered(String name, String separator, Predicate<String> isFree) {
         String candidate = name;
         for (int number = 2; !isFree.test(candidate); number++) {
             candidate = name + separator + number;
         }
         return candidate;
+    }
+
+    /** Returns the name for a key that files do not have, beside some folded names. */
+    public static String fileName(Set<String> taken) {
+        return numbered("file_name", "_", name -> !taken.contains(folded(name)));
     }
 }

@@ -1,0 +1,5 @@
+/** Inferred fields and messages, their names, and the {@code SchemaDraft} that puts them into the files of a stored schema. */
+@NullMarked
+package io.revtree.cli.draft;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,136 @@
+package io.revtree.cli.infer;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.Schema;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.service.proto.SchemaText;
+import io.revtree.service.request.SchemaWrite;
+import io.revtree.service.text.Text;
+import io.revtree.service.value.Arguments;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** A stored schema with all that some input needs, the findings on the way, and the commands that store it. */
+public final class ExtendedSchema {
+    private final Schema stored;
+    private final FileDescriptorSet files;
+    private final List<InferredChild> children;
+    private final Map<InferenceNote, Set<String>> notes;
+
+    /** The arguments with which {@code infer --extend} gives this schema. */
+    private final String arguments;
+
+    /** The name of this program in a shell. */
+    private final String program;
+
+    ExtendedSchema(
+            Schema stored,
+            FileDescriptorSet files,
+            List<InferredChild> children,
+            Map<InferenceNote, Set<String>> notes,
+            String arguments,
+            String program) {
+        this.program = program;
+        this.stored = stored;
+        this.files = files;
+        this.children = children;
+        this.notes = notes;
+        this.arguments = arguments;
+    }
+
+    /** Returns the schema. It has no sealing key unless the stored one has. */
+    public Schema schema() {
+        return SchemaWrite.builder(stored, files, null).build();
+    }
+
+    public boolean isChanged() {
+        return !files.equals(stored.files());
+    }
+
+    /** Returns whether a stored field changes, so that an upgrade is not enough. */
+    public boolean needsMigration() {
+        return notes.containsKey(InferenceNote.MIGRATION) || renamesKey();
+    }
+
+    /** Returns whether a key gives up its name, for which the next extension adds a field. */
+    boolean renamesKey() {
+        return notes.containsKey(InferenceNote.RENAMED_KEY);
+    }
+
+    /** Lists the findings on stderr. */
+    public void printNotes(Terminal terminal) {
+        notes.forEach((note, places) -> list(note.heading, places, terminal));
+    }
+
+    static void list(String heading, Collection<String> lines, Terminal terminal) {
+        terminal.errorLine("revtree: " + heading + ":");
+        lines.forEach(line -> terminal.errorLine("  " + Text.plain(line)));
+    }
+
+    /**
+     * Returns the commands that write the schema to a file, and store it.
+     *
+     * @param nextCommand makes a command for the same tree of its arguments
+     * @param keyOption the option, behind a blank, that lets a command reveal secrets; empty if none is needed
+     */
+    public List<String> migrationCommands(UnaryOperator<String> nextCommand, String keyOption) {
+        String file = isOneFile() ? "extended.proto" : "extended.desc";
+        String infer = "infer --extend " + arguments;
+        return Stream.concat(
+                        Stream.of(
+                                isOneFile()
+                                        ? nextCommand.apply(infer) + " > " + file
+                                        : nextCommand.apply(infer + " --descriptor-set " + file)),
+                        storingCommands(file, nextCommand, keyOption).stream())
+                .toList();
+    }
+
+    /** Returns the commands that store the schema from a file. */
+    List<String> storingCommands(String file, UnaryOperator<String> nextCommand, String keyOption) {
+        return sealing(
+                (needsMigration() ? "migrate" : "schema") + " --schema " + Arguments.quoted(file)
+                        + (notes.containsKey(InferenceNote.RESEALED) ? keyOption : ""),
+                nextCommand);
+    }
+
+    /** Returns a command that stores the schema, with a new key if the tree gets its first secret. */
+    List<String> sealing(String command, UnaryOperator<String> nextCommand) {
+        return notes.containsKey(InferenceNote.SECRET) && stored.sealingKey() == null
+                ? List.of(program + " keygen net.key", nextCommand.apply(command + " --seal-with net.key"))
+                : List.of(nextCommand.apply(command));
+    }
+
+    List<InferredChild> children() {
+        return children;
+    }
+
+    FileDescriptorSet files() {
+        return files;
+    }
+
+    /** Returns whether the {@link #text} is one file, which replaces that of the root under any name. */
+    boolean isOneFile() {
+        List<String> names = printedFiles();
+        return names.size() == 1
+                && files.getFileList().stream()
+                        .noneMatch(file -> file.getDependencyList().containsAll(names));
+    }
+
+    /** Returns the .proto text of the root's file, and of the other files that change. */
+    String text() {
+        return SchemaText.joined(new SchemaText(files, FileDescriptorSet.getDefaultInstance()).of(printedFiles()));
+    }
+
+    private List<String> printedFiles() {
+        return stored.files().getFileList().stream()
+                .filter(file -> file.getName().equals(stored.root().getFile().getName())
+                        || !files.getFileList().contains(file))
+                .map(FileDescriptorProto::getName)
+                .toList();
+    }
+}

@@ -1,0 +1,114 @@
+package io.revtree.cli.infer;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.revtree.Schema;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.table.TableFile;
+import io.revtree.service.text.InputException;
+import io.revtree.service.text.TextInput;
+import io.revtree.service.value.Arguments;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The inference of the schema that some input needs, as an extension of a stored one. A first inference extends an empty root. Used once. */
+public final class SchemaExtender {
+    /** The root of an inferred schema. */
+    static final String ROOT = "config.Root";
+
+    private final Schema stored;
+    private final GuessOptions guesses;
+    private final ChildPaths paths;
+    private final InputScan scan;
+    private final Terminal terminal;
+    private final Map<InferenceNote, Set<String>> notes = new EnumMap<>(InferenceNote.class);
+
+    public SchemaExtender(Schema stored, GuessOptions guesses, Terminal terminal) {
+        this.stored = stored;
+        this.terminal = terminal;
+        this.guesses = guesses;
+        this.paths = new ChildPaths(stored);
+        this.scan = new InputScan(paths, guesses, terminal, this::keep);
+    }
+
+    static Schema emptySchema() {
+        FileDescriptorSet.Builder files = FileDescriptorSet.newBuilder();
+        files.addFileBuilder()
+                .setName("net.proto")
+                .setSyntax("proto3")
+                .setPackage("config")
+                .addMessageTypeBuilder()
+                .setName("Root");
+        return Schema.builder(files.build(), ROOT).deepMerge().build();
+    }
+
+    /** Returns the schema for the files of a directory in the container at a path, which may be new. */
+    public ExtendedSchema directory(Path directory, String path) {
+        return sources(List.of(directory), path, null, List.of());
+    }
+
+    /** Returns the schema for a document at a path, whose last field may be new. */
+    public ExtendedSchema document(String name, JsonSource text, String path) {
+        try {
+            return extended(List.of(scan.document(Path.of(name), text, paths.nameOf(path))), List.of(name), path);
+        } catch (InvalidJsonException e) {
+            throw new CommandFault(name + ": " + e.unquoted().getMessage()); // the text can have unmarked secrets
+        } catch (InputException e) {
+            throw new CommandFault(name + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the schema for the rows of a table in the container at a path, which may be new. */
+    public ExtendedSchema table(TableFile file, String path) {
+        List<String> arguments = new ArrayList<>(List.of(file.name()));
+        arguments.addAll(tableArguments(file.charset(), file.skipped()));
+        return extended(List.of(scan.table(file, paths.nameOf(path))), arguments, path);
+    }
+
+    /** Returns the schema for directories and files, each under its own name unless a path is given. */
+    ExtendedSchema sources(
+            List<Path> sources, @Nullable String path, @Nullable Charset encoding, List<String> skipped) {
+        Function<String, TableFile> tables = name -> new TableFile(
+                name, ByteString.copyFrom(TextInput.bytes(name, InputStream.nullInputStream())), encoding, skipped);
+        return extended(
+                scan.read(sources, path == null ? null : paths.nameOf(path), tables),
+                Stream.concat(sources.stream().map(Path::toString), tableArguments(encoding, skipped).stream())
+                        .toList(),
+                path);
+    }
+
+    static List<String> tableArguments(@Nullable Charset encoding, List<String> skipped) {
+        return Stream.concat(
+                        Stream.ofNullable(encoding).flatMap(each -> Stream.of("--encoding", each.name())),
+                        skipped.stream().flatMap(heading -> Stream.of("--skip", heading)))
+                .toList();
+    }
+
+    private ExtendedSchema extended(List<InferredChild> children, List<String> input, @Nullable String path) {
+        FileDescriptorSet files = new SchemaGrowth(stored, guesses, this::keep).filesFor(children);
+        String arguments = Stream.of(
+                        input, path == null ? List.<String>of() : List.of("--at-path", path), guesses.arguments())
+                .flatMap(List::stream)
+                .map(Arguments::quoted)
+                .collect(Collectors.joining(" "));
+        return new ExtendedSchema(stored, files, children, notes, arguments, terminal.command());
+    }
+
+    private void keep(InferenceNote note, String place) {
+        notes.computeIfAbsent(note, unused -> new LinkedHashSet<>()).add(place);
+    }
+}
