@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.InferredNames;
 import io.revtree.service.table.Cells;
 import java.util.HashSet;
 import java.util.stream.IntStream;

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.DataPlace;
 import java.util.Collections;
 import java.util.Set;
 import java.util.Map;

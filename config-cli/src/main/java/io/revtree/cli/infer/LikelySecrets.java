@@ -1,5 +1,7 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.DataPlace;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.DataPlace;
 import java.util.List;
 import io.revtree.service.yaml.YamlText;
 import java.nio.charset.StandardCharsets;

@@ -147,7 +147,7 @@ private boolean hasRowNumbers() {
     }
 
     /** Returns this table with nothing in the columns of some headings. */
-    CsvTable without(List<String> headings) {
+    public CsvTable without(List<String> headings) {
         return withoutColumns(IntStream.range(0, header.width())
                 .filter(i -> headings.stream().anyMatch(header.cell(i)::equalsIgnoreCase))
                 .boxed()

@@ -44,7 +44,7 @@ class YamlTest {
     private String printed(Message message) {
         YamlWriter yaml = new YamlWriter();
         codec.write(message, false, yaml);
-        return yaml.toString();
+        return yaml + "\n";
     }
 
     private void assertReads(String yaml, Message expected) {
@@ -167,7 +167,7 @@ class YamlTest {
 
     /** Reads YAML 1.1, as most programs do, from a file with an end of its last line. */
     private static Object readByAnother(String yaml) {
-        return new Yaml(new SafeConstructor(new LoaderOptions())).load(yaml + "\n");
+        return new Yaml(new SafeConstructor(new LoaderOptions())).load(yaml);
     }
 
     @Test
