@@ -15,7 +15,7 @@ final class LikelyMaps {
             Pattern.compile("(.*_)?(labels|annotations|tags|env|environment|headers|node_selector)");
 
     /** Names like 10.0.0.1, example.com/role, eth0 and site1-ap3. */
-    private static final Pattern DATA_NAME = Pattern.compile("[\\d./:|@*]");
+    private static final Pattern DATA_NAME = Pattern.compile("[\\d./|@*]|::");
 
     /** Words whose digits do not count things. */
     private static final Pattern TERM = Pattern.compile(

@@ -43,7 +43,7 @@ final class LikelySecrets {
 
     /** Names that tell the content of a secret which is kept elsewhere, as in Kubernetes. */
     private static final Pattern NAMED_SECRET = Pattern.compile(
-            "(^|_)(env|var|tls|ca|cert|certificate|config|configuration|script|file|key|password|credential|jks|\\w*store)s?_secret$");
+            "(^|_)(env|var|tls|ca|cert|certificate|config|configuration|script|file|key|password|credential|jks|\\w*store)s?_secret$|password_secret_key$");
 
     private static final Pattern GROUP =
             Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|string_data|secret_env|env_(\\w+_)?secret)$");

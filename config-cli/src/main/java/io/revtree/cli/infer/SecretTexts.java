@@ -20,10 +20,11 @@ final class SecretTexts {
     private static final Pattern PUBLIC_KEY = Pattern.compile(
             "((sk-)?(ssh|ecdsa)-\\S++ )?AAAA(B3NzaC1|C3NzaC1|E2VjZHNh)|ssh-(rsa|dss|ed25519) |-----BEGIN (CERTIFICATE|(\\w++ )?PUBLIC KEY)");
 
-    /** A variable without a default, which might be the secret. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$([A-Z_]++|\\{[\\w.]++}|\\(\\w++\\))|\\{\\{([^{}'\"]*+}})?");
+    /** A variable without a default, which might be the secret; a command's output; a template; the path of a key file. */
+private static final Pattern REFERENCE = Pattern.compile("\\$\\$?([A-Z_]++|\\{[\\w.]++(:-?)?}|\\(\\w++([) ].*+)?)|\\{\\{([^{}'\"]*+}})?"
+ + "|/run/secrets/\\S++|/[\\w./-]+\\.(key|pem)");
 
-    private static final Pattern WORDS = Pattern.compile("[a-z]++([-_.]([a-z]++|\\d{1,3}+)){0,9}");
+private static final Pattern WORDS = Pattern.compile("[a-z]++([-_.]([a-z]++|\\d{1,3}+)){0,9}");
 
     private SecretTexts() {}
 
@@ -43,7 +44,7 @@ final class SecretTexts {
 
     /** Returns whether a text is harmless even under the name of a secret. */
     static boolean isPublic(String text) {
-        return PLACEHOLDER.matcher(text).matches() || PUBLIC_KEY.matcher(text).lookingAt();
+        return REFERENCE.matcher(text).matches() || PUBLIC_KEY.matcher(text).lookingAt();
     }
 
     /** Returns whether a variable has the name of a secret, and a value that can be one. */

@@ -41,7 +41,7 @@ enum ValueTrait {
     FILE_CONTENT,
     /** An object whose members are columns of a table, and so never a map. */
     COLUMNS,
-    /** A text that cannot be a secret: a public key, or a placeholder for a variable. */
+    /** A text that cannot be a secret: a public key, or a reference to a variable or a file. */
     PUBLIC,
     /** A text of lower-case words, which may be the name of a secret. */
     WORDS,

@@ -85,6 +85,9 @@ class GuessesTest {
                 signing_key: "-----BEGIN PUBLIC KEY----- abc"
                 wg: {keys: {public: xK9a}}
                 gpio_pin: 17
+                client-key: /etc/ssl/client.pem
+                test: ping --password="$$(cat /run/pw)"
+                keyPasswordSecretKey: key-password
                 password: ${DB_PASSWORD}
                 password: "{{ vault_password }}"
                 environment: [DB_PASSWORD=$PW, DB_PASSWORD_FILE=/run/pw, USE_TOKEN=1, TOKEN=false]
@@ -121,6 +124,7 @@ class GuessesTest {
         assertThat("""
                 link: {dhcp4: true, dhcp6: false}
                 family: {ipv4: {a: 1}, ipv6: {a: 1}}
+                ethernet: {oc-vlan:switched-vlan: {config: {}}}
                 storage: {s3: {bucket: b}}
                 settings: {tls: {port: 1}}
                 timers: {config: {a: 1}, state: {a: 1}}

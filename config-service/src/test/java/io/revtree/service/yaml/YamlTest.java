@@ -90,7 +90,7 @@ class YamlTest {
                 - port_no: 1
                   label: a b
                 - port_no: 2
-                - {}\
+                - {}
                 """);
     }
 
