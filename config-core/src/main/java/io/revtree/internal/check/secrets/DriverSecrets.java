@@ -67,7 +67,7 @@ public record DriverSecrets(
         if (plain == null) {
             return value.bytes();
         }
-        revealed.accept(plain);
+        revealed.accept(SecretScalars.quoted(value, plain));
         return plain;
     }
 }

@@ -75,7 +75,7 @@ public final class Revealer implements ReadHooks {
             spoiled.accept(value.violation(value.whyHidden(keyring)));
             return value.bytes();
         }
-        revealed.accept(plain);
+        revealed.accept(SecretScalars.quoted(value, plain));
         return plain;
     }
 }

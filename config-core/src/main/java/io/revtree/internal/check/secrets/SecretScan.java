@@ -1,5 +1,6 @@
 package io.revtree.internal.check.secrets;
 
+import com.google.protobuf.Value;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -109,7 +110,12 @@ final class SecretScan {
         if (type.getFullName().equals(ANY)) {
             return any(from, to, path, isSecret, depth);
         }
-        Map<Integer, Integer> counts = new HashMap<>(0);
+        ByteString scalar = isSecret && type.getFullName().equals(FREE_VALUE) ? scalarOfValue(from, to) : null;
+if (scalar != null) {
+  ByteString changed = changed(Kind.FREE, scalar, path.field(Value.STRING_VALUE_FIELD_NUMBER, null));
+  return changed == null ? null : SecretScalars.encoded(changed);
+}
+Map<Integer, Integer> counts = new HashMap<>(0);
         return fields(from, to, path, isSecret, cursor -> {
             FieldDescriptor field = type.findFieldByNumber(cursor.number());
             boolean canHoldText = cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED
@@ -135,7 +141,20 @@ final class SecretScan {
         });
     }
 
-    private static boolean holdsBytes(FieldDescriptor field, WireCursor cursor) {
+    /** Returns the content of a Value if it is sealed as one secret; else null. */
+private @Nullable ByteString scalarOfValue(int from, int to) {
+  WireCursor cursor = new WireCursor(own, from, to);
+  try {
+    if (cursor.next() && cursor.number() == Value.STRING_VALUE_FIELD_NUMBER && cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED && cursor.end() == to) {
+      return UnsafeByteOperations.unsafeWrap(own, cursor.from(), to - cursor.from());
+    }
+  } catch (CorruptObjectException e) {
+    // fields() meets the same damage
+  }
+  return secrets.sealsScalars() ? SecretScalars.of(own, from, to) : null;
+}
+
+private static boolean holdsBytes(FieldDescriptor field, WireCursor cursor) {
         return switch (field.getType()) {
             case STRING, BYTES, MESSAGE -> cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED;
             case GROUP -> cursor.wireType() == WireFormat.WIRETYPE_START_GROUP;
@@ -152,15 +171,14 @@ final class SecretScan {
         return isSecret ? secret(kind, cursor.from(), cursor.end(), path) : null;
     }
 
-    private byte @Nullable [] secret(Kind kind, int from, int to, SecretPath path) {
-        if (from == to || unquoted != null) {
-            return null;
-        }
-        ByteString bytes = UnsafeByteOperations.unsafeWrap(own, from, to - from);
-        ByteString changed =
-                change.apply(new SecretValue(place, path.fieldPath(), counted(path.context(place)), kind, bytes));
-        return changed.equals(bytes) ? null : changed.toByteArray();
-    }
+private byte @Nullable [] secret(Kind kind, int from, int to, SecretPath path) {
+ ByteString changed = changed(kind, UnsafeByteOperations.unsafeWrap(own, from, to - from), path);
+ return changed == null ? null : changed.toByteArray(); }
+
+private @Nullable ByteString changed(Kind kind, ByteString bytes, SecretPath path) {
+ if (bytes.isEmpty() || unquoted != null) { return null; }
+ ByteString changed = change.apply(new SecretValue(place, path.fieldPath(), counted(path.context(place)), kind, bytes));
+ return changed.equals(bytes) ? null : changed; }
 
     private ByteString counted(ByteString context) {
         contextBytes += context.size();

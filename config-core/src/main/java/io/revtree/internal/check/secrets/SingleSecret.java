@@ -52,7 +52,7 @@ public final class SingleSecret {
                     field
                             + " is not a single secret; name a string or bytes value that revtree schema shows as secret, in a list as FIELD[0]");
         }
-        boolean isText = probed.get(0).kind() == SecretValue.Kind.STRING;
+        boolean isText = probed.get(0).kind() != SecretValue.Kind.BYTES;
         if (SealedText.isSealed(plain) || (isText && !plain.isValidUtf8())) {
             throw new SecretException(
                     place.toString(),
@@ -69,7 +69,7 @@ public final class SingleSecret {
                 with(target, isText ? plain.toStringUtf8() : Base64.getEncoder().encodeToString(plain.toByteArray()));
         byte[] sealed = new EditSealer(secrets, sealing).sealPlain(place, new byte[0], given);
         SecretValue made = secrets.in(place, sealed).stream()
-                .filter(value -> sealing.reveal(value) != null)
+                .filter(value -> plain.equals(sealing.reveal(value)))
                 .findFirst()
                 .orElseThrow();
         List<Violation> violations = sealing.violations(made).stream()
@@ -89,7 +89,7 @@ public final class SingleSecret {
         }
         try {
             return secrets.in(place, with(target, PROBE)).stream()
-                    .filter(value -> !value.isSealed())
+                    .filter(value -> !value.isSealed() && !value.isPlainScalar())
                     .toList();
         } catch (InvalidJsonException e) {
             return List.of();

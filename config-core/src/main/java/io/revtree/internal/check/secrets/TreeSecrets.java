@@ -1,5 +1,6 @@
 package io.revtree.internal.check.secrets;
 
+import io.revtree.internal.proto.json.FreeJson;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -48,6 +49,7 @@ public final class TreeSecrets {
     private final MarkedFields marked;
     private final Map<String, Descriptor> packedTypes = new HashMap<>();
     private final NodeWalk walk;
+private final boolean sealsScalars;
     private final @Nullable String keyId;
     private volatile SecretCipher.@Nullable Encrypter encrypter;
 
@@ -57,6 +59,7 @@ public final class TreeSecrets {
         this.schema = schema;
         this.context = context;
         this.rules = rules;
+this.sealsScalars = schema.root().descriptor().getFields().stream().anyMatch(FreeJson::hasPlainSpelling);
         this.marked = new MarkedFields(schema.root(), schema.secretFields());
         this.walk = new NodeWalk(context.rootType(), marked::canBeIn);
         schema.root()
@@ -81,7 +84,10 @@ public final class TreeSecrets {
         return keyId;
     }
 
-    boolean isMarked(FieldDescriptor field) {
+    /** Returns whether numbers and bools in free JSON are sealed. Other schemas have them refused, as {@link UnquotedSecrets}. */
+boolean sealsScalars() { return sealsScalars; }
+
+boolean isMarked(FieldDescriptor field) {
         return schema.secretFields().contains(field.getFullName());
     }
 

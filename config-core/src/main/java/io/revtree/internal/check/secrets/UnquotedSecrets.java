@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refusal of numbers and bools in a secret Struct or Value. Only texts can be sealed, and there the spelling decides the type, so a
+ * The refusal of numbers and bools in a secret Struct or Value. Without plain spelling only texts are sealed, so a
  * password of digits would stay plain. One that a stored state has under the mark already may stay, move and come back.
  */
 public final class UnquotedSecrets {

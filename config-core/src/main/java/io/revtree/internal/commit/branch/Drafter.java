@@ -1,5 +1,6 @@
 package io.revtree.internal.commit.branch;
 
+import io.revtree.internal.check.secrets.ConvertedSecrets;
 import io.revtree.ChangeId;
 import io.revtree.ConfigPreview;
 import io.revtree.DeadlineException;
@@ -347,7 +348,11 @@ final class Drafter {
                 info.sealing().catchUp();
             }
         }
-        SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
+        TreeSecrets older = repository.secrets().of(parent.schema());
+boolean converts = ConvertedSecrets.areBetween(older, secrets);
+if (converts) { info.sealing().noteSource(older, base.tree()); }
+tree = new ConvertedSecrets(secrets, info.sealing()).sealed(converts ? null : before, tree);
+SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
                 .of(
                         parent.schema(),
                         repository.schemas().read(parent.schema()),

@@ -1,5 +1,6 @@
 package io.revtree.internal.commit.write;
 
+import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.Commit;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigPath;
@@ -94,7 +95,9 @@ public final class MigrationCommit implements PreparedCommit {
     public List<String> warnings() {
         Conversion next = planned(newestHead());
         List<String> warnings = new ArrayList<>(next.decision.warnings());
-        List<String> moved = next.plan.olderNames().entrySet().stream()
+        if (!next.marked().isEmpty()) { warnings.add("history, tags and backups keep any plain values of " + SchemaProblems.firstOf(next.marked())
+ + "; change the secrets among them where they are used, and see docs/operations/removing-secrets.md"); }
+List<String> moved = next.plan.olderNames().entrySet().stream()
                 .filter(freed -> freed.getKey().isMoved())
                 .map(Map.Entry::getValue)
                 .distinct()
@@ -134,7 +137,7 @@ public final class MigrationCommit implements PreparedCommit {
         BranchHead head = newestHead();
         Conversion done = converted(head);
         return HookedAttempt.preview(
-                writer.branch(), writer.infos().apply(done.message()), head, done.update(head), null);
+                writer.branch(), done.writer().infos().apply(done.message()), head, done.update(head), null);
     }
 
     @Override
@@ -142,7 +145,7 @@ public final class MigrationCommit implements PreparedCommit {
         BranchHead newest = newestHead();
         Conversion ahead = converted(newest);
         BranchUpdate unused = ahead.update(newest); // refuses while nobody waits
-        CommitOutcome outcome = writer.commit(
+        CommitOutcome outcome = ahead.writer().commit(
                         ahead.message(), head -> converted(head).update(head))
                 .outcome();
         last = null;
@@ -267,7 +270,13 @@ public final class MigrationCommit implements PreparedCommit {
             }
         }
 
-        String message() {
+        /** Returns the full names of the stored fields that become secrets. */
+List<String> marked() { return SecretComparison.changes(repository.schemas().read(older), plan.result()).marked(); }
+
+/** New marks without a step are an ordinary upgrade. */
+BranchWriter writer() { return plan.steps().described().isEmpty() && !marked().isEmpty() ? writer.upgrading() : writer; }
+
+String message() {
             String steps = plan.steps().described();
             String subject = decision.names().isEmpty()
                     ? "migrate"

@@ -1,5 +1,7 @@
 package io.revtree.internal.proto.evolution;
 
+import io.revtree.internal.proto.json.FreeJson;
+import io.revtree.internal.proto.json.JsonCodec;
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -47,10 +49,28 @@ final class FieldPairing {
             return from.size() == 1 && to.size() == 1 && source().getNumber() == target().getNumber();
         }
 
-        /** Returns the types of the values; null unless both are messages. */
+        /** Returns whether the two types have different shapes for the same JSON, so that their fields cannot be paired. */
+boolean isThroughJson() {
+    FieldDescriptor was = source();
+    FieldDescriptor now = target();
+    if (!FreeJson.isTypeOf(was) && !FreeJson.isTypeOf(now)) {
+        return (isObject(was) && now.isMapField()) || (was.isMapField() && isObject(now));
+    }
+    if (!typeName(was).equals(typeName(now))) { return true; }
+    // A file keeps its list. In other schemas, a list of one becomes its element, as for any type.
+    return was.isRepeated() && !now.isRepeated() && FreeJson.hasPlainSpelling(now) && !typeName(now).equals("google.protobuf.Struct");
+}
+
+private static String typeName(FieldDescriptor field) { return SchemaTypes.isMessage(field) ? field.getMessageType().getFullName() : ""; }
+
+private static boolean isObject(FieldDescriptor field) {
+    return !field.isRepeated() && SchemaTypes.isMessage(field) && JsonCodec.hasFieldsAsMembers(field.getMessageType());
+}
+
+/** Returns the types of the values; null unless both are messages whose fields are paired. */
         @Nullable
         Versions messages() {
-            return SchemaTypes.isMessage(source()) && SchemaTypes.isMessage(target())
+            return SchemaTypes.isMessage(source()) && SchemaTypes.isMessage(target()) && !isThroughJson()
                     ? new Versions(source().getMessageType(), target().getMessageType())
                     : null;
         }
@@ -158,7 +178,7 @@ final class FieldPairing {
         boolean isRenamed = numbered != null
                 && (namesake == null || drops.contains(namesake))
                 && numbered.getType() == field.getType()
-                && numbered.isRepeated() == field.isRepeated();
+                && numbered.isRepeated() == field.isRepeated() && !new Link(List.of(field), List.of(numbered)).isThroughJson();
         return named == null && isRenamed ? numbered : named;
     }
 

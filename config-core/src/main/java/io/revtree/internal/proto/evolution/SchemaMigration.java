@@ -1,5 +1,7 @@
 package io.revtree.internal.proto.evolution;
 
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
+import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
@@ -7,8 +9,6 @@ import io.revtree.SecretChanges;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.option.SecretMarks;
-import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.rewrite.ValueSpelling;
 import io.revtree.internal.proto.schema.MigrationLog;
@@ -65,6 +65,7 @@ public record SchemaMigration(
         FieldPairing pairing = new FieldPairing(older, newer, names, drops, moves(request, drops, plain));
         refuseSplit(pairing);
         RewritePlan plan = new RewritePlan(older, newer, pairing, mappings(request, pairing));
+refuseRenumbering(pairing);
 
         // 2. Write the log.
         Predicate<FieldDescriptor> isSecret = SecretComparison.canHoldSecrets(older);
@@ -140,7 +141,7 @@ public record SchemaMigration(
                         steps.removed().stream().map(RemovedField::toString),
                         Stream.ofNullable(steps.rewrite())
                                 .flatMap(Steps::of)
-                                .filter(step -> !step.getFrom().equals(step.getTo()))
+                                .filter(step -> Steps.isThroughJson(step) || !step.getFrom().equals(step.getTo()))
                                 .map(Step::getField))
                 .flatMap(name -> Stream.ofNullable(stored.types.field(name)))
                 .toList();
@@ -177,7 +178,7 @@ public record SchemaMigration(
             for (EnumValue value : step.getFrom().getValuesList()) {
                 String name = value.getName();
                 if (value.getNumber() != 0
-                        && Steps.mapped(step, name).equals(name)
+                        && !Steps.isThroughJson(step) && Steps.mapped(step, name).equals(name)
                         && ValueSpelling.value(step.getTo(), name) == null) {
                     throw new SchemaMismatchException(
                             "the new schema lacks the value " + name + " of " + step.getField() + ", and " + kind
@@ -390,7 +391,19 @@ public record SchemaMigration(
                                 && schema.types.field(field.toString()) != null);
     }
 
-    static void refuseSplit(FieldPairing pairing) {
+    /** Refuses a number that this migration would both free and use. */
+private static void refuseRenumbering(FieldPairing pairing) {
+  List<String> reused = pairing.links.keySet().stream()
+     .flatMap(types -> pairing.vacated(types).flatMap(old -> Stream.ofNullable(types.newer().findFieldByNumber(old.getNumber()))
+         .map(now -> "%s = %s (in the tree: %s)".formatted(now.getFullName(), now.getNumber(), old.getName()))))
+     .distinct().toList();
+  if (!reused.isEmpty()) {
+    throw new SchemaMismatchException("the new schema gives the numbers of stored fields to others: " + SchemaProblems.firstOf(reused)
+      + "; keep the stored numbers, and give new fields unused ones. For new files, revtree import --extend and infer --extend do that");
+  }
+}
+
+static void refuseSplit(FieldPairing pairing) {
         List<String> split = pairing.allLinks()
                 .filter(link -> link.from().size() == 1 && pairing.removed.contains(link.source()))
                 .map(link -> link.source().getFullName())
@@ -403,11 +416,10 @@ public record SchemaMigration(
         }
     }
 
-    /** A commit that seals values anew makes no target due, and one that drops values must. So no commit does both. */
+    /** A commit with a new key makes no target due, and one that drops values must. So no commit does both. */
     private static void refuseResealing(TreeSchema older, TreeSchema result) {
         SecretChanges changes = SecretComparison.changes(older, result);
-        List<String> changed = new ArrayList<>(changes.marked());
-        changed.addAll(changes.unmarked());
+        List<String> changed = new ArrayList<>(changes.unmarked());
         if (changes.hasOtherKey() && older.sealingKey() != null) {
             changed.add("the sealing key");
         }

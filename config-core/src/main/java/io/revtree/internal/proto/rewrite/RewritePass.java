@@ -1,15 +1,16 @@
 package io.revtree.internal.proto.rewrite;
 
+import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Packed;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
+import java.util.Map;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.WireFormat;
 import io.revtree.CorruptObjectException;
 import io.revtree.SealedText;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Packed;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The application of one rewrite to a message, as "Migrations" in docs/format.md defines it. A value that does not fit is reported and left
  * out, so that history can always be read.
+ *
+ * @param conversions a cache, by the types of the steps
  */
-record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
+record RewritePass(Rewrite rewrite, Map<ByteString, JsonConversion> conversions, Consumer<Rewriter.Value> met) {
 
     private static final int ANY_URL = 1;
     private static final int ANY_CONTENT = 2;
@@ -138,8 +141,9 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         Place to = step.getTo();
         String path = pathOf(step.getFrom(), above);
         List<WireValue> values = new ArrayList<>();
-        String problem = null;
-        for (int i = 0; problem == null && i < old.size(); i++) {
+        boolean isJson = Steps.isThroughJson(step);
+String problem = isJson ? conversions.computeIfAbsent(step.getJsonTypes(), JsonConversion::new).convert(old, values) : null;
+for (int i = 0; !isJson && problem == null && i < old.size(); i++) {
             problem = add(
                     step, step.hasType() ? inner(step.getType(), old.get(i), path + ".", depth) : old.get(i), values);
         }
@@ -153,7 +157,7 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
             problem = "moves to " + to.getPath()
                     + ", which has a value already, or whose oneof has; clear one of the two first";
         }
-        if (problem != null || !values.equals(old) || !hasSameForm(step)) {
+        if (problem != null || isJson || !values.equals(old) || !hasSameForm(step)) {
             met.accept(new Rewriter.Value(step.getField(), path, pathOf(to, above), old, problem));
         }
     }
@@ -240,7 +244,7 @@ record RewritePass(Rewrite rewrite, Consumer<Rewriter.Value> met) {
         }
         try {
             content = packed.hasType()
-                    ? new RewritePass(rewrite, inside::add)
+                    ? new RewritePass(rewrite, conversions, inside::add)
                             .message(rewrite.getTypes(packed.getType()), content, path, depth + 1)
                     : content;
         } catch (CorruptObjectException e) {

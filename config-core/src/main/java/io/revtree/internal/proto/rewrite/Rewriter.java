@@ -1,9 +1,11 @@
 package io.revtree.internal.proto.rewrite;
 
-import com.google.protobuf.ByteString;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -39,7 +41,7 @@ public final class Rewriter {
         }
     }
 
-    private record Stage(Rewrite rewrite, Type type) {}
+    private record Stage(Rewrite rewrite, Map<ByteString, JsonConversion> conversions, Type type) {}
 
     private final List<Stage> stages;
 
@@ -50,7 +52,7 @@ public final class Rewriter {
     /** Returns the rewriter of the root. */
     public static Rewriter of(List<Rewrite> rewrites) {
         return new Rewriter(rewrites.stream()
-                .map(rewrite -> new Stage(rewrite, rewrite.getTypes(0)))
+                .map(rewrite -> new Stage(rewrite, new ConcurrentHashMap<>(), rewrite.getTypes(0)))
                 .filter(stage -> !stage.type.equals(Type.getDefaultInstance()))
                 .toList());
     }
@@ -66,7 +68,7 @@ public final class Rewriter {
         for (Stage stage : stages) {
             for (Holder holder : stage.type.getHoldersList()) {
                 if (holder.getNumber() == number) {
-                    below.add(new Stage(stage.rewrite, stage.rewrite.getTypes(holder.getType())));
+                    below.add(new Stage(stage.rewrite, stage.conversions, stage.rewrite.getTypes(holder.getType())));
                 }
             }
         }
@@ -81,7 +83,7 @@ public final class Rewriter {
         ByteString given = ByteString.copyFrom(message);
         ByteString converted = given;
         for (Stage stage : stages) {
-            converted = new RewritePass(stage.rewrite, met).message(stage.type, converted, "", 0);
+            converted = new RewritePass(stage.rewrite, stage.conversions, met).message(stage.type, converted, "", 0);
         }
         return converted.equals(given) ? message : converted.toByteArray();
     }
