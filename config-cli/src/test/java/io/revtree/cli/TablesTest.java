@@ -411,6 +411,23 @@ class TablesTest {
 
 
     @Test
+void anInferredTableComesBackWithItsHeadingsAndNumbers(@TempDir Path other) {
+    String table = "Größe,Name,站点,Serial No.,Note,2025,BGP.ASN,rackUnit\n1,a,x,s,,20000000,1,4\n0.5,b,y,t,,0.0001,2,5\n";
+    CommandLineRun tree = new CommandLineRun(other);
+    String file = tree.file("t.csv", table).toString();
+    tree.run("init", "--root", "config.Root", "--schema", tree.file("t.proto", tree.run("infer", file).out()).toString()).commit();
+    tree.run("import", file, "/t");
+
+    assertThat(tree.run("find", "/t/*", "--format", "csv", "--native").out()).isEqualTo(table);
+    assertThat(tree.run("find", "/t/*", "--format", "csv").out()).startsWith("Name,Größe,站点,Serial No.,2025,BGP.ASN,rackUnit\na,1,x,s,20000000,");
+    for (String text : List.of("01234", "1.10")) {
+        tree.runWith("{Name: c, Größe: '" + text + "'}", "import", "-", "/t/c", "--format", "yaml").fails(1, "would lose a zero");
+    }
+    tree.run("set", "/t/a", "grosse=1.10").commit();
+    fill("devs: [{name: a, power: '1.10'}]"); // without plain_spelling, as protobuf reads it
+}
+
+@Test
     void aNumberDoesNotLoseZerosInSilence() {
         assertThat(load("name,vlan,power\na,0123,-01.5").err()).contains("stdin:2:2: vlan: 0123 would lose", "stdin:2:3:", "2 errors");
         assertThat(load("name,vlan,power\na,0,1.10\nb,10,2.50").err()).containsOnlyOnce("final zero").contains("stdin:2:3: power");

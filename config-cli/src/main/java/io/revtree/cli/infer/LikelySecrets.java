@@ -118,7 +118,7 @@ final class LikelySecrets {
     private static boolean isSecretIn(DataShape owner, DataPlace place, String name, DataShape member) {
         String parent = place.name();
         if (GROUP.matcher(parent).find() && !REFERENCE.matcher(parent).find()) {
-            return !SETTING.matcher(InferredNames.lastWord(name)).matches();
+            return !SETTING.matcher(InferredNames.lastWord(name)).matches() && !REFERENCE.matcher(name).find();
         }
         boolean isSnmp = place.names().stream().anyMatch(outer -> outer.contains("snmp"));
         return switch (name) {

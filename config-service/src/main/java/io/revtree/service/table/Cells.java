@@ -1,5 +1,6 @@
 package io.revtree.service.table;
 
+import io.revtree.internal.proto.json.FreeJson;
 import io.revtree.internal.proto.json.NumberTexts;
 import com.google.gson.JsonArray;
 import java.util.Objects;
@@ -59,12 +60,13 @@ public final class Cells {
     }
 
     /** Returns the cell of a value; an empty one if it is unset and has no default. */
-    static String of(NestedValue place) {
+    static String of(NestedValue place, boolean isNative) {
         NestedValue value = place.isWholeList() ? place : place.orDefault();
         if (value.value() == null) {
             return "";
         }
-        String text = FieldAssignment.spelled(value);
+        FieldDescriptor field = value.field();
+String text = field != null && (value.value() instanceof Double || value.value() instanceof Float) && (isNative || FreeJson.hasPlainSpelling(field)) ? value.codec().nativeForm().element(field, value.value()).getAsString() : FieldAssignment.spelled(value);
         return !value.isText() && IS_NUMBER.matcher(text).matches() ? text : guarded(text);
     }
 

@@ -1,5 +1,7 @@
 package io.revtree.service.table;
 
+import io.revtree.internal.proto.json.FreeJson;
+import java.util.StringJoiner;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -71,7 +73,19 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
         return parsed.path();
     }
 
-    /** Spells the fields with which a heading begins as the schema does. The keys of maps stay as they are. */
+    /** Returns the heading for a path of fields: their JSON names under {@code revtree.plain_spelling}, if an import reads these back. */
+static String headingOf(String path, Descriptor type) {
+    StringJoiner heading = new StringJoiner(".");
+    Descriptor owner = type;
+    for (String name : path.split("\\.", -1)) {
+        FieldDescriptor field = owner.findFieldByName(name);
+        heading.add(field.toProto().hasJsonName() && FreeJson.hasPlainSpelling(field) ? field.getJsonName() : name);
+        owner = FieldValues.hasFields(field) ? field.getMessageType() : owner;
+    }
+    return withProtoNames(heading.toString(), type).equals(path) ? heading.toString() : path;
+}
+
+/** Spells the fields with which a heading begins as the schema does. The keys of maps stay as they are. */
     private static String withProtoNames(String heading, Descriptor type) {
         StringBuilder spelled = new StringBuilder();
         String rest = heading;

@@ -1,5 +1,7 @@
 package io.revtree.service.table;
 
+import java.util.HashMap;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import de.siegmar.fastcsv.writer.CsvWriter;
@@ -43,41 +45,47 @@ public final class TableExport {
         }
     };
 
-    /** The heap for a character in its cell, in its row and in the answer. */
+    private static final String CHILDREN = "[^*]+/\\*";
+
+/** The heap for a character in its cell, in its row and in the answer. */
     private static final long BYTES_PER_CHAR = 12;
 
     private final Schema schema;
     private final Supplier<Stream<FoundNode>> nodes;
-    private final List<String> headings;
+    private final boolean isNative;
+private final List<String> headings = new ArrayList<>();
     private final List<Map<String, TableColumn>> columns = new ArrayList<>();
 
-    /**
+    /** Checks the columns of a table that is not in the native form. */
+public TableExport(TreeState state, String pattern, List<String> given, Supplier<Stream<FoundNode>> nodes) { this(state, pattern, given, false, nodes); }
+
+/**
      * Checks the columns of a table.
      *
      * @param given field paths, or {@code _path}; none for {@link #identity} and all fields that a node has set, except secrets
+     * @param isNative whether the columns, if none are given, are all fields in the order of the schema, as an imported table had them
      * @param nodes returns the rows; it is called twice if no columns are given
      * @throws io.revtree.service.request.RequestException if no node of the pattern can have a column
      */
-    public TableExport(TreeState state, String pattern, List<String> given, Supplier<Stream<FoundNode>> nodes) {
+    public TableExport(TreeState state, String pattern, List<String> given, boolean isNative, Supplier<Stream<FoundNode>> nodes) {
         this.schema = state.schema();
         this.nodes = nodes;
-        this.headings = (given.isEmpty()
-                        ? Stream.concat(identity(state, pattern).stream(), setFields())
-                        : given.stream())
-                .distinct()
-                .toList();
-        List<Descriptor> types = schema.typesOf(pattern);
-        for (String heading : headings) {
-            columns.add(
-                    heading.equals(TableColumn.PATH)
-                            ? Map.of()
-                            : TableColumn.byType(columns.size(), heading, types, schema));
-        }
-    }
+        this.isNative = isNative;
+List<Descriptor> types = schema.typesOf(pattern);
+for (String path : (given.isEmpty() ? defaultPaths(state, pattern) : given.stream()).distinct().toList()) {
+    Map<String, TableColumn> column = path.equals(TableColumn.PATH) ? Map.of() : TableColumn.byType(columns.size(), path, types, schema);
+    columns.add(column);
+    headings.add(given.isEmpty() && types.size() == 1 && !column.isEmpty() ? TableColumn.headingOf(path, types.get(0)) : path);
+}
+}
+
+private Stream<String> defaultPaths(TreeState state, String pattern) {
+    return isNative && pattern.matches(CHILDREN) ? setFields() : Stream.concat(identity(state, pattern).stream(), setFields());
+}
 
     /** Returns the columns that tell the nodes of a pattern apart: the key for the children of one container, and otherwise the path. */
     public static List<String> identity(TreeState state, String pattern) {
-        if (pattern.matches("[^*]+/\\*")) {
+        if (pattern.matches(CHILDREN)) {
             TypedPath above = state.place(pattern.substring(0, pattern.length() - 2));
             List<String> key = PathDeclaration.of(state.schema(), above.path()).keyFields();
             if (above.isContainer() && !key.isEmpty()) {
@@ -106,7 +114,14 @@ public final class TableExport {
         if (!JsonCodec.hasFieldsAsMembers(message.getDescriptorForType())) {
             return;
         }
-        message.getAllFields().forEach((field, value) -> {
+        Map<FieldDescriptor, Object> values = message.getAllFields();
+if (isNative) {
+    values = new HashMap<>(values);
+    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+        if (!field.isRepeated() && field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) { values.putIfAbsent(field, ""); }
+    }
+}
+values.forEach((field, value) -> {
             if (schema.isSecret(field) || field.isExtension()) {
                 return;
             }
@@ -152,9 +167,9 @@ public final class TableExport {
         return cells;
     }
 
-    private static String cell(NestedValue node, @Nullable TableColumn column) {
+    private String cell(NestedValue node, @Nullable TableColumn column) {
         try {
-            return column == null ? "" : Cells.of(node.at(column.field()));
+            return column == null ? "" : Cells.of(node.at(column.field()), isNative);
         } catch (InvalidPathException e) {
             return ""; // a list is shorter, or an Any or free JSON has another shape
         }
