@@ -69,7 +69,7 @@ abstract class FieldsCommand extends WriteCommand {
             return request(Format.JSON.source(json), "--json");
         }
         return yaml != null
-                ? request(Format.YAML.source(yaml), "--yaml")
+                ? request(Format.YAML.source(yaml + "\n"), "--yaml") // $(…) has dropped the last line break
                 : request(format.source(TextInput.read("-", terminal().in())), "stdin");
     }
 
