@@ -1,5 +1,7 @@
 package io.revtree;
 
+import io.revtree.internal.commit.write.CarriedUpgrade;
+import io.revtree.internal.proto.schema.TreeSchema;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.check.gate.Candidate;
@@ -109,6 +111,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     private final EditSummary summary = new EditSummary();
 
+/** The newer schema that is committed with the edits; null for none. */
+private @Nullable CarriedUpgrade upgrade;
+
     /**
      * The commit that a transaction began on, and its tree.
      *
@@ -188,7 +193,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                         id,
                         () -> rehearsal != null
                                 ? rehearsal
-                                : repository.sealer(base().commit().schema(), sealing),
+                                : repository.sealer(upgrade == null ? base().commit().schema() : upgrade.schema(), sealing),
                         base.tree())
                 : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
         this.joined = outer != null;
@@ -461,12 +466,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
         repository.checkOpen();
         BranchHead head = branch.refresh();
-        checkSameEra(began, head);
+Tree newest = treeOf(head);
+checkSameEra(began, head);
         Tree edited = edited().hash();
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             conflicts.addAll(changedConditions(head.tree(), head.commit(), began, edited));
-            return merger(head).of(began.tree(), head.tree(), edited);
+            return merger(head).of(began.tree(), newest, edited);
         });
         conflicts.addAll(merged.conflicts());
         Tree next = merged.tree().hash();
@@ -476,7 +482,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         if (conflicts.isEmpty()) {
             try {
                 return HookedAttempt.preview(
-                        branch, info(), head, new BranchUpdate.Change(next), began.seenUntil(edited));
+                        branch, info(), head, updateTo(next), began.seenUntil(edited));
             } catch (RejectedChangeException veto) {
                 if (repository.checks().holdFor(head.commit().schema())) {
                     throw veto;
@@ -485,7 +491,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }
         }
         return new ConfigPreview(
-                repository.previewed(head.commit().schema(), head.tree(), next),
+                repository.previewed(upgrade == null ? head.commit().schema() : upgrade.schema(), newest, next),
                 ThreeWayMerge.inPathOrder(conflicts, edited));
     }
 
@@ -575,7 +581,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             @Override
             public BranchUpdate onto(BranchHead head) {
                 try {
-                    return new BranchUpdate.Change(repository.reading(began.commit(), () -> merged(head, began, made)));
+                    return updateTo(repository.reading(began.commit(), () -> merged(head, began, made)));
                 } catch (MergeConflictException conflict) {
                     Tree repeated = isQuick && repetition != null ? repetition.apply(head) : null;
                     if (repeated == null) {
@@ -597,10 +603,24 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                         landed.base().commit().schema(),
                         landed.next().tree(),
                         landed.next().commit().schema()));
+if (upgrade != null) { upgrade.landed(outcome); }
         return outcome;
     }
 
-    private CommitInfo info() {
+    /** See {@link Bridge#beginUpgrade}. No edit may come before it. */
+ConfigTransaction upgrading(TreeSchema newer, Runnable landed) {
+  Base began = base();
+  upgrade = new CarriedUpgrade(repository, branch, began.commit(), newer, landed);
+  base = new Base(began.commit(), upgrade.typed(began.tree()));
+  worktree.rebase(base.tree());
+  return this;
+}
+
+private Tree treeOf(BranchHead head) { return upgrade == null ? head.tree() : upgrade.treeOf(head); }
+
+private BranchUpdate updateTo(Tree next) { return upgrade == null ? new BranchUpdate.Change(next) : upgrade.with(next); }
+
+private CommitInfo info() {
         return new CommitInfo(
                 worktree.id(),
                 author,
@@ -668,7 +688,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     private Tree merged(BranchHead head, Base began, Tree made) {
         checkSameEra(began, head);
         List<Conflict> changedConditions = changedConditions(head.tree(), head.commit(), began, made);
-        ThreeWayMerge.Merged merged = merger(head).of(began.tree(), head.tree(), made);
+        ThreeWayMerge.Merged merged = merger(head).of(began.tree(), treeOf(head), made);
         if (changedConditions.isEmpty()) {
             Tree next = merged.orThrow().hash();
             changedConditions.addAll(moves.conflicts(began.tree(), head.tree(), next));

@@ -1,5 +1,17 @@
 package io.revtree.cli.load;
 
+import io.revtree.Schema;
+import io.revtree.cli.infer.UnmarkedSecrets;
+import picocli.CommandLine.Mixin;
+import io.revtree.cli.terminal.ProgressPrinter;
+import org.rocksdb.WriteOptions;
+import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import io.revtree.cli.command.StoreAddress;
+import io.revtree.service.TreeHead;
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.ConfigException;
+import io.revtree.service.value.Arguments;
 import com.google.protobuf.ByteString;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
@@ -42,9 +54,14 @@ import picocli.CommandLine.TypeConversionException;
             "  revtree import network.yaml -m 'first inventory'",
             "  revtree import olt.json /devices/olt-01",
             "  revtree import devices/ /devices",
+"  revtree import devices/ /devices --extend --dry-run",
             "  revtree import devices.csv /devices"
         })
 public final class ImportCommand extends CommitCommand {
+
+/** An extension is inferred again only after another writer has changed the schema, so this many writers can run at once. */
+private static final int TRIES_MAX = 16;
+
 
     @Parameters(
             index = "0",
@@ -81,7 +98,12 @@ public final class ImportCommand extends CommitCommand {
             description = "Leave out this column of a table. It can be repeated.")
     private List<String> skipped = List.of();
 
-    private @Nullable ImportInput input;
+    @Mixin
+private ExtendOptions extension = new ExtendOptions();
+
+private final MissingFields missing = new MissingFields();
+private @Nullable ImportInput input;
+private List<String> secretWarnings = List.of();
 
     @Override
     protected void run(Output out) {
@@ -89,13 +111,61 @@ public final class ImportCommand extends CommitCommand {
             throw usage("give the path once, behind FILE or with --at-path");
         }
         String place = path != null ? path : atPath != null ? atPath : "/";
-        ImportInput given = read();
+        extension.check();
+ImportInput given = read();
         input = given;
         try (TreeConnection tree = open()) {
-            String base = tree.head().commit().id().toString();
-            commit(tree, out, () -> given.put(place, base, tree, options(typed(), Choices.NONE, false)));
-        }
+            commit(tree, out, () -> extension.isGiven() ? extend(given, place, tree) : missing.explaining(() -> put(given, place, asStored(tree, tree.head())))); } }
+
+private WriteOptions options() { return options(typed(), Choices.NONE, false); }
+
+private ImportTarget asStored(TreeConnection tree, TreeHead head) { return ImportTarget.of(head, head.commit().id().toString(), tree.service().codec(), options()); }
+
+private Outcome extend(ImportInput given, String place, TreeConnection tree) {
+  TreeHead head = tree.head();
+  for (int tries = 1; ; tries++) {
+    Schema newer = extension.schemaFor(given, place, head.schema(), terminal(), this::migrationCommands);
+    if (newer == null) { return put(given, place, asStored(tree, head)); }
+    if (options().deadline() != null) {
+      throw new CommandFault("a change of the schema cannot be rolled back; store it first, with revtree infer --extend and revtree schema, or leave out the deadline");
     }
+    try {
+      return put(given, place, ImportTarget.extending(head, newer, options()));
+    } catch (ConfigException e) {
+      TreeHead newest = tree.service().head(tree.branch());
+      if (tries == TRIES_MAX || newest.schema().files().equals(head.schema().files())) { throw e; }
+      note("the schema has changed meanwhile, and is extended again");
+      head = newest;
+    }
+  }
+}
+
+private List<String> migrationCommands(ExtendedSchema schema) {
+  if (file.equals("-") || format != null) { note("infer reads a file by its ending: save the input as .yaml, .json or .csv, and name that file"); }
+  String branch = namedBranch();
+  List<String> keyFiles = spec().findOption("--key-file").originalStringValues();
+  boolean needsKey = !keyFiles.isEmpty() || (address() instanceof StoreAddress && terminal().variable("REVTREE_KEY_FILE") == null);
+  return schema.migrationCommands(
+     arguments -> nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch)),
+     needsKey ? " --key-file " + (keyFiles.isEmpty() ? "net.key" : Arguments.quoted(keyFiles.get(0))) : "");
+}
+
+/** Writes the input, and tells of its secrets that are not sealed. */
+private Outcome put(ImportInput given, String place, ImportTarget target) {
+  Schema schema = target.state().schema();
+  return given.put(place, new ImportTarget(target.state(), target.codec(), edits -> {
+    // The search runs beside the commit, so that a large import does not wait for it.
+    CompletableFuture<List<String>> unmarked = CompletableFuture.supplyAsync(() -> extension.isGiven() ? List.of() : UnmarkedSecrets.warnings(edits, schema));
+    try {
+      Outcome outcome = target.write(edits);
+      secretWarnings = unmarked.exceptionally(fault -> List.of("the input could not be searched for unmarked secrets")).join();
+      return outcome;
+    } catch (ConfigException e) {
+      UnsealableValues.explain(e, edits, schema, given, terminal());
+      throw e;
+    }
+  }));
+}
 
     private ImportInput read() {
         if (!file.isEmpty() && !file.equals("-") && Files.isDirectory(Path.of(file))) {
@@ -103,7 +173,7 @@ public final class ImportCommand extends CommitCommand {
                 throw usage(
                         "the files of a directory are read by their endings; leave out --format, --encoding and --skip");
             }
-            return new DirectoryInput(Path.of(file), terminal());
+            return new DirectoryInput(Path.of(file), terminal(), missing.watching(ProgressPrinter.ofFolders(terminal())));
         }
         String name = file.equals("-") ? "stdin" : file;
         if (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv")) {
@@ -113,7 +183,7 @@ public final class ImportCommand extends CommitCommand {
                             ByteString.copyFrom(TextInput.bytes(file, terminal().in())),
                             charset(),
                             skipped),
-                    terminal());
+                    terminal(), missing.watching(ProgressPrinter.of(terminal(), "row", "rows")));
         }
         if (encoding != null || !skipped.isEmpty()) {
             throw usage("--encoding and --skip are only for tables");
@@ -147,6 +217,6 @@ public final class ImportCommand extends CommitCommand {
 
     @Override
     protected List<String> warnings(Outcome outcome, TreeConnection tree) {
-        return input == null ? List.of() : Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides);
+        return input == null ? List.of() : Stream.concat(secretWarnings.stream(), Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides).stream()).toList();
     }
 }

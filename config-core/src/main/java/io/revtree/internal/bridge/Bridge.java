@@ -1,5 +1,6 @@
 package io.revtree.internal.bridge;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -90,6 +91,11 @@ public interface Bridge {
         return SchemaEvolution.changes(CORE.compiled(older), CORE.compiled(newer));
     }
 
+    /** Returns whether a migration has freed a number of a stored message. */
+    static boolean frees(Schema schema, Descriptor type, int number) {
+        return CORE.compiled(schema).migrations().frees(type, number);
+    }
+
     /** Returns whether a stored schema has migrations. */
     static boolean hasMigrations(Schema schema) {
         return !CORE.compiled(schema).migrations().isEmpty();
@@ -130,6 +136,12 @@ public interface Bridge {
 
     /** Prepares an {@linkplain ConfigBranch#upgradeSchema upgrade} to another schema than that of the root. */
     PreparedCommit prepareUpgrade(ConfigBranch branch, Schema newer, String message);
+
+/**
+ * Begins a transaction whose commit also upgrades the schema. It is merged with the commits since its base, and refused if one of them
+ * has changed the schema.
+ */
+ConfigTransaction beginUpgrade(ConfigBranch branch, String base, Schema newer);
 
     /** Returns differences with the values that a migration has dropped, as a watch tells them. No rewrite may lie between their states. */
     ConfigDiff unconverted(ConfigDiff diff);

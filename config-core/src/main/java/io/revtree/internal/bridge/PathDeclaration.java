@@ -1,5 +1,6 @@
 package io.revtree.internal.bridge;
 
+import io.revtree.internal.tree.node.ResolvedPath;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -42,7 +43,10 @@ public final class PathDeclaration {
         return at;
     }
 
-    /** Returns whether a canonical path leads through a container without keys, so that it can come to name another node. */
+    /** Returns a path as a schema spells it, or throws {@link io.revtree.NodeNotFoundException} if that has no such place. */
+public static ConfigPath canonicalPath(Schema schema, String path) { return ResolvedPath.of(Bridge.CORE.compiled(schema).root(), ConfigPath.parse(path)).spelled(); }
+
+/** Returns whether a canonical path leads through a container without keys, so that it can come to name another node. */
     public static boolean hasPosition(Schema schema, ConfigPath path) {
         return Stream.iterate(path, place -> !place.isRoot(), ConfigPath::above)
                 .anyMatch(place -> of(schema, place).field().form() == ChildField.Form.LISTED);

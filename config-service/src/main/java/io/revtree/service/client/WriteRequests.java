@@ -1,5 +1,6 @@
 package io.revtree.service.client;
 
+import io.revtree.service.UpgradedState;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.revtree.MergeChoice;
@@ -69,6 +70,7 @@ record WriteRequests(JsonCodec codec) {
                     if (write.migration() != null) {
                         TreeJson.PLAIN.member(out, "migration", write.migration());
                     }
+if (write.edits() != null) { new WriteRequests(UpgradedState.codecOf(write.schema())).edits(out, write.edits()); }
                 }));
     }
 
@@ -131,12 +133,12 @@ record WriteRequests(JsonCodec codec) {
             throw Write.tooManyEdits(edits.edits().size());
         }
         out.name("base").value(edits.base());
-        out.name("require").beginArray();
+        if (!edits.conditions().isEmpty()) { out.name("require").beginArray();
         for (Condition condition : edits.conditions()) {
             condition(out.beginObject(), condition);
             out.endObject();
         }
-        out.endArray();
+        out.endArray(); }
         out.name("edits").beginArray();
         for (Edit edit : edits.edits()) {
             edit(out.beginObject().name("path").value(edit.path()), edit);

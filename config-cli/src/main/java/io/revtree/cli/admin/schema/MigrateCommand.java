@@ -106,7 +106,8 @@ public final class MigrateCommand extends ServiceCommand {
             Schema newer = change.compile(stored, files, root, terminal(), doubt -> {
                 throw new CommandFault(doubt);
             });
-            if (stored.sealingKey() == null) {
+            AccidentalRenames.refuse(stored, newer, files, steps);
+if (stored.sealingKey() == null) {
                 change.secrets.checkKeyOf(newer);
             }
             change.noteIdle(stored, newer, this::note);
