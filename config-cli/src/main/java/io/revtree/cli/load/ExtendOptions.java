@@ -1,7 +1,7 @@
 package io.revtree.cli.load;
 
 import io.revtree.cli.terminal.CommandFault;
-import org.commonmark.node.Text;
+import io.revtree.service.text.Text;
 import io.revtree.cli.terminal.Terminal;
 import picocli.CommandLine.Option;
 import java.nio.file.Path;

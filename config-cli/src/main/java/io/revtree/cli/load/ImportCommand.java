@@ -4,7 +4,7 @@ import io.revtree.Schema;
 import io.revtree.cli.infer.UnmarkedSecrets;
 import picocli.CommandLine.Mixin;
 import io.revtree.cli.terminal.ProgressPrinter;
-import org.rocksdb.WriteOptions;
+import io.revtree.service.request.WriteOptions;
 import java.util.stream.Stream;
 import java.util.concurrent.CompletableFuture;
 import io.revtree.cli.command.StoreAddress;

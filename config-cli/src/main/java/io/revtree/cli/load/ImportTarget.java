@@ -4,7 +4,7 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.UpgradedState;
 import io.revtree.Schema;
 import io.revtree.service.request.Write;
-import org.rocksdb.WriteOptions;
+import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.Json;
 import io.revtree.service.NodeLookup;
 import java.util.function.Function;

@@ -1,6 +1,7 @@
 package io.revtree.cli.proto;
 
-import org.commonmark.node.Text;
+import java.util.zip.CRC32;
+import io.revtree.service.text.Text;
 import io.revtree.cli.terminal.CommandFault;
 import java.util.regex.Pattern;
 import java.nio.file.Path;

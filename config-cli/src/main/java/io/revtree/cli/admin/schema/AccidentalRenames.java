@@ -1,5 +1,7 @@
 package io.revtree.cli.admin.schema;
 
+import io.revtree.service.request.SchemaWrite.FieldMove;
+import io.revtree.service.request.SchemaWrite.MigrationSteps;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.proto.InferenceStamp;
 import java.util.stream.Stream;
