@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.proto.InferenceStamp;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.ServiceCommand;
@@ -84,6 +85,7 @@ public final class InferCommand extends ServiceCommand {
                 .sources(sources, path, encoding, skipped);
         if (!isExtension) {
             out.line("// Inferred by revtree infer. Check the types, keys and secrets before the first import.");
+out.line(InferenceStamp.of(schema.text()));
         }
         if (descriptorSet == null) {
             schema.text().lines().forEach(out::line);

@@ -1,5 +1,7 @@
 package io.revtree.cli.load;
 
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.SchemaExtender;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
@@ -15,7 +17,6 @@ import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
-import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Json;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubtreeText implements ImportInput {
 
-    private JsonSource text;
+    private final JsonSource written;
+private JsonSource text;
     private final String name;
     private @Nullable SourceMap map;
     private boolean isMerged;
@@ -40,7 +42,7 @@ public final class SubtreeText implements ImportInput {
 
     /** Creates a text with the name by which errors and locations call it. */
     public SubtreeText(JsonSource text, String name) {
-        this.text = text;
+        this.written = text; this.text = text;
         this.name = name;
     }
 
@@ -50,24 +52,31 @@ public final class SubtreeText implements ImportInput {
     }
 
     @Override
-    public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
-        TypedPath place = tree.head().place(path);
+    public ExtendedSchema schema(SchemaExtender extender, String path) { return extender.document(name, written, path); }
+
+/** Writes the text to a path as an edit of a base, which is merged with the commits since. */
+public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) { isMerged = !base.equals(tree.head().commit().id().toString());
+return put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), options)); }
+
+@Override
+public Outcome put(String path, ImportTarget tree) {
+        TypedPath place = tree.state().place(path);
         replaced = place.path();
-        isMerged = !base.equals(tree.head().commit().id().toString());
+        
         try {
-            text = place.isContainer() ? text : MapFile.asNode(text, place.type());
+            text = place.isContainer() ? written : MapFile.asNode(written, place.type());
             SourceMap.Source source =
-                    new SourceMap.Source(name, text, tree.head().schema());
+                    new SourceMap.Source(name, text, tree.state().schema());
             if (place.isContainer()) {
                 List<Message> children = children(path, place.type(), tree.json());
                 keys(tree, place).checkChildren(children);
                 map = source.ofChildren(place.path(), children);
-                return write(new Edit.PutChildren(path, children), base, tree, options);
+                return tree.write(List.of(new Edit.PutChildren(path, children)));
             }
             Message node = tree.json().parseWhole(text, place.type(), name);
             map = source.ofNode(place.path(), node);
             try {
-                return write(new Edit.Put(path, node, true), base, tree, options);
+                return tree.write(List.of(new Edit.Put(path, node, true)));
             } catch (DuplicateKeyException e) {
                 keys(tree, place).checkNode(node);
                 throw e;
@@ -77,13 +86,11 @@ public final class SubtreeText implements ImportInput {
         }
     }
 
-    private ChildKeys keys(TreeConnection tree, TypedPath place) {
-        return new ChildKeys(tree.json(), PathDeclaration.of(tree.head().schema(), place.path()), place.path(), text);
+    private ChildKeys keys(ImportTarget tree, TypedPath place) {
+        return new ChildKeys(tree.json(), PathDeclaration.of(tree.state().schema(), place.path()), place.path(), text);
     }
 
-    private static Outcome write(Edit edit, String base, TreeConnection tree, WriteOptions options) {
-        return tree.head().write(new Write.Edits(List.of(edit), List.of(), base), options);
-    }
+
 
     private List<Message> children(String path, Descriptor type, Json json) {
         if (!(json.element(text, type) instanceof JsonArray list)) {

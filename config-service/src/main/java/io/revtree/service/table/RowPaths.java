@@ -6,7 +6,7 @@ import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.internal.bridge.PathDeclaration;
-import io.revtree.service.TreeState;
+import io.revtree.service.NodeLookup;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.table.CsvTable.Row;
@@ -27,7 +27,7 @@ final class RowPaths {
 
     private static final Set<String> TOTALS = Set.of("Total", "Total:", "TOTAL", "Grand Total");
 
-    private final TreeState state;
+    private final NodeLookup state;
     private final TypedPath place;
     private final PathDeclaration declared;
     private final int pathColumn;
@@ -40,7 +40,7 @@ final class RowPaths {
     private final Map<ConfigPath, Map<String, String>> others = new HashMap<>();
 
     /** Throws {@link RequestException} if the header lacks the columns that tell rows apart. */
-    RowPaths(TreeState state, TypedPath place, TableHeader header) {
+    RowPaths(NodeLookup state, TypedPath place, TableHeader header) {
         this.state = state;
         this.place = place;
         this.declared = PathDeclaration.of(state.schema(), place.path());

@@ -11,7 +11,7 @@ import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.TextPosition;
-import io.revtree.service.TreeHead;
+import io.revtree.service.NodeLookup;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
@@ -44,7 +44,7 @@ public final class TableImport {
     private static final int NODES_PER_REQUEST = 100;
 
     private final String name;
-    private final TreeHead state;
+    private final NodeLookup state;
     private final Schema schema;
     private final InputFaults faults = new InputFaults();
     private final Descriptor type;
@@ -63,7 +63,7 @@ private int added;
      * @param path the container of the rows, or any place above them if they have paths
      * @throws InputException if the file is not a table for that place
      */
-    public TableImport(TableFile file, TreeHead state, String path) {
+    public TableImport(TableFile file, NodeLookup state, String path) {
         this.name = file.name();
         this.state = state;
         this.schema = state.schema();

@@ -1,4 +1,4 @@
-package io.revtree.cli.admin.schema;
+package io.revtree.cli.proto;
 
 import io.revtree.Keyring;
 import io.revtree.cli.terminal.CommandFault;
@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param publicKey the public key; in a key file that of the newest key
  * @param keyring the private keys; null if the file has none
  */
-record SealWithFile(String publicKey, @Nullable Keyring keyring) {
+public record SealWithFile(String publicKey, @Nullable Keyring keyring) {
 
     /** A public key with white space around it is shorter, also in UTF-16, and any key file is longer. */
     private static final int PUBLIC_BYTES_MAX = 200;
 
     /** Reads a file. No fault quotes its content. */
-    static SealWithFile read(Path file) {
+    public static SealWithFile read(Path file) {
         try {
             if (Files.isRegularFile(file) && Files.size(file) <= PUBLIC_BYTES_MAX) {
                 String publicKey = TextInput.read(file.toString(), InputStream.nullInputStream())
@@ -39,7 +39,7 @@ record SealWithFile(String publicKey, @Nullable Keyring keyring) {
     }
 
     /** Refuses a text that is not a public key, with a message that has a given beginning. */
-    static void check(String publicKey, String beginning) {
+    public static void check(String publicKey, String beginning) {
         try {
             SecretCipher.Encrypter unused = SecretCipher.load().encrypter(publicKey);
         } catch (IllegalArgumentException e) {
