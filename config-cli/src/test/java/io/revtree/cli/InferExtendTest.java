@@ -107,7 +107,7 @@ class InferExtendTest {
        message Net { repeated Site sites = 1 [(revtree.child_node) = {key: 'id'}]; }
        message Site { string id = 1; repeated Host hosts = 2 [(revtree.child_node) = {key: 'id'}]; }
        message Host {
-         string id = 1; int32 asn = 2 [(revtree.unique) = true]; uint64 max_bytes = 3; string version = 4; repeated Port ports = 5;
+         string id = 1; int32 asn = 2 [(revtree.unique) = true]; uint64 max_bytes = 3; string version = 4; repeated hw.Port ports = 5;
          %s reserved 7 to 9; reserved 'role';
        }
        """;

@@ -201,8 +201,8 @@ class InferTest {
                         shell.run("revtree export --reveal --key-file net.key").out()))
                 .isEqualTo(JsonParser.parseString("""
                 {hosts: [{file_name: '100% a,b', name: other}], b_hosts: [{name: empty}], events: [{a: 1, b: x}, {a: 1, b: x}],
-                 racks: [{password: p, id: 0, serial_no: '007', bgp: {asn: 4200000000}, Höhe: 1.5, up: true, v: '1.10'},
-                         {password: q, id: 2, serial_no: '8', Höhe: 2, up: false, v: '2'}],
+                 racks: [{Password: p, ID: 0, 'Serial No.': '007', bgp: {asn: 4200000000}, Höhe: 1.5, up: true, v: '1.10'},
+                         {Password: q, ID: 2, 'Serial No.': '8', Höhe: 2, up: false, v: '2'}],
                  values: {replicas: 0}, steps: [{run: b}, {run: a}]}
                 """));
     }

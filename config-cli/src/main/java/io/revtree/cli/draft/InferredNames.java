@@ -78,7 +78,7 @@ public final class InferredNames {
         return fields(names, Set.of(), false);
     }
 
-    /** Returns the fields for further names of a message, beside some folded names. Those of columns are in snake case. */
+    /** Returns the fields for further names of a message, beside some folded names. Those of columns begin in lower case. */
     public static Map<String, String> fields(Set<String> names, Set<String> others, boolean areColumns) {
         Map<String, String> fields = new HashMap<>();
         Set<String> taken = new HashSet<>(others);
@@ -86,7 +86,7 @@ public final class InferredNames {
             // For a map x, protoc declares a message XEntry beside the fields.
             if (IDENTIFIER.matcher(name).matches()
                     && !name.matches("[A-Z].*Entry")
-                    && (!areColumns || name.equals(snake(name)))
+                    && (!areColumns || !Character.isUpperCase(name.charAt(0)))
                     && taken.add(folded(name))) {
                 fields.put(name, name);
             }
