@@ -1,5 +1,7 @@
 package io.revtree.service.root;
 
+import io.revtree.service.request.Write;
+import io.revtree.ConfigTransaction;
 import io.revtree.Commit;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
@@ -36,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One upgrade of a schema or one migration. A proposal runs it twice: as a preview on its target, and on its own branch. Not thread-safe.
+ * One upgrade of a schema, perhaps with edits, or one migration. A proposal runs it twice: as a preview on its target, and on its own branch. Not thread-safe.
  */
 final class SchemaCommit {
 
@@ -80,7 +82,12 @@ final class SchemaCommit {
         if (steps == null) {
             result = stored.upgradedTo(write.schema());
             String message = Objects.requireNonNullElse(options.message(), "schema");
-            return end.apply(Bridge.CORE.prepareUpgrade(target, write.schema(), message), options);
+            Write.Edits edits = write.edits();
+if (edits == null) { return end.apply(Bridge.CORE.prepareUpgrade(target, write.schema(), message), options); }
+try (ConfigTransaction transaction = Bridge.CORE.beginUpgrade(target, Objects.requireNonNull(edits.base()), write.schema())) {
+  EditRun.ofUpgrade(edits, target.refresh(), result).accept(transaction);
+  return end.apply(transaction, options);
+}
         }
         PreparedMigration prepared = target.prepareMigration(migration(steps), progress);
         result = prepared.schema();

@@ -244,7 +244,8 @@ public final class SchemaCommand extends ServiceCommand {
     private void upgrade(Output out) {
         Schema stored = stored();
         Schema newer = change.compile(stored, files, null, terminal(), this::note);
-        Schema result = stored.upgradedTo(newer);
+        AccidentalRenames.refuse(stored, newer, files, null);
+Schema result = stored.upgradedTo(newer);
         change.secrets.checkKeyOf(result);
         SecretNotes sealing = new SecretNotes(stored, result);
         try (TreeConnection tree = open(stored)) {

@@ -1,5 +1,6 @@
 package io.revtree.cli.admin.schema;
 
+import io.revtree.cli.proto.SealWithFile;
 import io.revtree.Keyring;
 import io.revtree.Schema;
 import io.revtree.cli.terminal.CommandFault;

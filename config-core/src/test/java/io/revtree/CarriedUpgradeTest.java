@@ -1,0 +1,48 @@
+package io.revtree;
+
+import org.junit.jupiter.api.Test;
+import io.revtree.internal.bridge.Bridge;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Transactions that store a newer schema with their edits, beside other writers. */
+class CarriedUpgradeTest extends MigratedTrees {
+
+    private ConfigTransaction adding(String field, String node) {
+        ConfigTransaction edit = Bridge.CORE.beginUpgrade(root, "main", schema("Dev: string " + field + " = 20"));
+        edit.setField(node, field, "new");
+        return edit;
+    }
+
+    @Test
+    void theEditsMergeWithLaterCommitsAndCountAsChanges() {
+        try (ConfigTransaction edit = adding("team", "/devs/c")) {
+            root.setField("/devs/c", "note", "meanwhile");
+            edit.commit();
+        }
+
+        assertThat(text(root, "/devs/c")).isEqualTo("{id:c,note:meanwhile,team:new}");
+        assertThat(root.at("main").isSchemaUpgrade()).isFalse();
+    }
+
+    @Test
+    void theSecondOfTwoDoesNotRenameTheFieldOfTheFirst() {
+        try (ConfigTransaction first = adding("team", "/devs/c"); ConfigTransaction second = adding("rack", "/devs/b")) {
+            first.commit();
+
+            assertThatThrownBy(second::preview).isInstanceOf(SchemaMismatchException.class);
+            assertThatThrownBy(second::commit).hasMessageContaining("has changed since");
+        }
+        assertThat(text(root, "/devs/c")).isEqualTo("{id:c,team:new}");
+    }
+
+    @Test
+    void aConflictLeavesTheSchemaAsItWas() {
+        try (ConfigTransaction edit = adding("team", "/devs/c")) {
+            root.remove("/devs/c");
+
+            assertThatThrownBy(edit::commit).isInstanceOf(MergeConflictException.class);
+        }
+        assertThat(root.at("main").schema().files()).isEqualTo(FIRST.files());
+    }
+}

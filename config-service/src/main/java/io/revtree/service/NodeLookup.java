@@ -1,0 +1,59 @@
+package io.revtree.service;
+
+import com.google.protobuf.Message;
+import io.revtree.Schema;
+import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.service.request.Search;
+import io.revtree.FoundNode;
+import java.util.stream.Stream;
+import java.util.List;
+import io.revtree.service.request.RequestException;
+/** The reads from which edits are made: of a commit, or of one with a schema that is not stored yet. Streams must be closed. */
+public interface NodeLookup {
+
+    /** Returns the schema. */
+    Schema schema();
+
+    /**
+     * Returns the place that a path has in the schema, whether or not there is a node.
+     *
+     * @throws NodeNotFoundException if the schema has no such place
+     */
+    TypedPath place(String path);
+
+    /**
+     * Returns the type of the nodes that a pattern matches.
+     *
+     * @throws RequestException if they have several
+     */
+    default Descriptor typeOf(String pattern) {
+        List<Descriptor> types = schema().typesOf(pattern);
+        if (types.size() != 1) {
+            throw RequestException.unfit(pattern + " matches nodes of " + types.size()
+                    + " types; give FIELD=VALUE, or a pattern for one type");
+        }
+        return types.get(0);
+    }
+
+    /** Returns whether there is a node at a path. */
+    boolean exists(String path);
+
+    /** Returns the number of children in a container. */
+    long count(String container);
+
+    /** Returns the keys of a container as paths have them. */
+    Stream<String> keys(String container);
+
+    /**
+     * Returns the nodes that a search finds, in the order of their paths.
+     *
+     * @throws RequestException if no type that the pattern can match has the fields, or can have the values
+     */
+    Stream<FoundNode> find(Search search);
+
+/** Returns a node with some levels of children, or with all for -1. */
+Message get(String path, int depth);
+
+/** Returns the greatest number of edits in one write. */
+default int editsMax() { return Integer.MAX_VALUE; }
+}
