@@ -135,6 +135,7 @@
     <version.errorprone>2.42.0</version.errorprone>
     <!-- 0.14 takes each element of a List<?> for nullable, and from 0.14.2 on needs JDK 17.0.19. -->
     <version.nullaway>0.13.8</version.nullaway>
+    <version.openapi-generator>7.27.0</version.openapi-generator>
     <version.palantir-java-format>2.103.0</version.palantir-java-format>
 
     <!-- Plugins of the build. Later versions of flatten, license and protobuf need Maven 3.9; Debian 12 has 3.8.7. -->

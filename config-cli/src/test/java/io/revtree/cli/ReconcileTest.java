@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests for {@code reconcile}, with real scripts, on a tree in memory that the test has open too. */
 @DisabledOnOs(OS.WINDOWS)
@@ -192,6 +194,95 @@ class ReconcileTest {
                         "/switches/a[/profiles/office]",
                         "/switches/b[/profiles/guest]",
                         "/switches/a[/profiles/office, /profiles/guest]");
+    }
+
+    @Test
+    @Tag("ci")
+    void theNativeFormIsStoredAndEachSwitchRepeatsTheCalls() {
+        root.setField("/profiles/guest", "vlan", 0);
+        callOnce();
+        callOnce("--native");
+        assertThat(root.reconcilers().retry("push", "/")).isOne();
+        callOnce();
+        callOnce("--no-native");
+
+        assertThat(calls())
+                .map(call -> call.getAsJsonObject("wanted").has("vlan"))
+                .containsExactly(false, true, true, false);
+        assertMembers(calls().get(1), "{certain: false}");
+    }
+
+    private void callOnce(String... options) {
+        try (RunningCommand push = start("/profiles/guest", RECORD, options)) {
+            push.awaitPrinted("is applied");
+            awaitArrival(push);
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aRunningProgramKeepsItsFormWhenAStandbyBringsAnother() {
+        try (RunningCommand push = start("/profiles/guest", RECORD)) {
+            awaitArrival(push);
+            try (RunningCommand standby = start("/profiles/guest", RECORD, "--native")) {
+                standby.awaitPrinted("started");
+                root.setField("/profiles/guest", "vlan", 0);
+                awaitArrival(push);
+            }
+        }
+
+        assertThat(calls())
+                .map(call -> call.getAsJsonObject("wanted").has("vlan"))
+                .containsExactly(true, false);
+        assertThat(cli.run("status", "push").out()).contains("--native");
+    }
+
+    @Test
+    @Tag("ci")
+    void anObserverAndTheReadsHaveTheNativeForm() {
+        root.setField("/profiles/guest", "vlan", 0);
+        String observer = script("observe.sh", RECORD + "; exit 1");
+        try (RunningCommand push = start(
+                "/switches/b",
+                "true",
+                "--native",
+                "--read",
+                "/profiles",
+                "--observe",
+                observer,
+                "--observe-every",
+                "1s")) {
+            awaitState(push, "/switches/b", State.DRIFTED);
+        }
+
+        assertThat(calls().get(0).toString()).contains("\"ports\":[]", "{\"name\":\"guest\",\"vlan\":0}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--native", "--no-native"})
+    @Tag("ci")
+    void theScriptOfTheManualWritesNeitherZeroNorARoundedNumber(String form) throws IOException {
+        assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
+        String manual = Files.readString(Path.of("../docs/guides/drivers.md")).split("## Scripts", 2)[1];
+        program("manual.sh", manual.split("```(sh)?\n", 3)[1]);
+        assertThat(cli.run(
+                                "migrate",
+                                "--schema",
+                                cli.file("lab.proto", PROTO.replace("uint32 vlan", "uint64 vlan"))
+                                        .toString())
+                        .code())
+                .isZero();
+
+        try (RunningCommand push = start("/switches/*", "./manual.sh .", "--refs", form)) {
+            awaitArrival(push);
+            cli.run("set", "/profiles/office", "vlan=0");
+            cli.run("set", "/profiles/guest", "vlan=9007199254740993");
+            awaitState(push, "/switches/a", State.FAILED);
+            awaitState(push, "/switches/b", State.FAILED);
+        }
+
+        assertThat(folder.resolve("a.conf")).hasContent("vlan 10");
+        assertThat(folder.resolve("b.conf")).hasContent("vlan 20");
     }
 
     @Test

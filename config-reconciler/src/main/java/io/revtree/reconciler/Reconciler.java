@@ -263,6 +263,18 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
+         * Sets whether agents get nodes in the native form; see docs/reference/native-form.md. Changing it makes their targets due. A driver in
+         * Java gets messages either way.
+         *
+         * @param isNative by default as stored, and false for a new reconciler
+         * @return this builder
+         */
+        public Builder<M> nativeForm(boolean isNative) {
+            policy = policy.withNativeForm(isNative);
+            return this;
+        }
+
+        /**
          * Sets whether calls get secrets as sealed texts.
          *
          * @param sealed false by default: they are revealed with the root's keyring, and a target for which that fails is not called

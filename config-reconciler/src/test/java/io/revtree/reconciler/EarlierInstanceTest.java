@@ -78,6 +78,20 @@ class EarlierInstanceTest extends Campuses {
     }
 
     @Test
+    void itServesNoAgentsThatExpectTheNativeForm() throws Exception {
+        ConfigRoot root = create(1);
+        push(root).nativeForm(true).registerForAgents(List.of(), false);
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        Object old =
+                earlier.call(closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store)), "reconcilers");
+
+        assertThatThrownBy(() -> earlier.call(old, "retry", "push", "/")).hasMessageContaining("native");
+        assertThat(root.verify().faults()).isEmpty();
+        push(root).nativeForm(false).registerForAgents(List.of(), false);
+        assertThat(earlier.call(old, "retry", "push", "/")).isEqualTo(1L);
+    }
+
+    @Test
     void itCannotEndTheHoldOfAnUnknownCall() throws Exception {
         ConfigRoot root = create(1);
         push(root).registerForAgents(List.of(), false);

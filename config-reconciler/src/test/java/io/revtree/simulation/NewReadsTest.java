@@ -56,6 +56,28 @@ class NewReadsTest {
         });
     }
 
+    @Test
+    void anotherFormStopsAtAFailingCanary() throws InterruptedException {
+        fleet.run(3, push -> push.waves("1,100%"), () -> {
+            fleet.register(push -> push.nativeForm(true));
+
+            List<ServedFleet.FetchedCall> calls = Stream.of("s0", "s1", "s2")
+                    .flatMap(name -> Stream.ofNullable(fleet.poll(0, name)))
+                    .toList();
+            assertThat(calls).hasSize(1);
+            assertThat(fleet.report(0, calls.get(0), 65)).isTrue();
+            assertThat(List.of("s0", "s1", "s2")).allMatch(name -> fleet.poll(0, name) == null);
+
+            fleet.register(push -> push.nativeForm(false));
+            Stream.of("s0", "s1", "s2", "s0", "s1", "s2")
+                    .flatMap(name -> Stream.ofNullable(fleet.poll(0, name)))
+                    .forEach(call -> fleet.report(0, call, 0));
+            assertThat(tree.reconcilers().status(StagedFleet.PUSH).hasArrived())
+                    .as("%s", tree.reconcilers().status(StagedFleet.PUSH))
+                    .isTrue();
+        });
+    }
+
     private void dropRead() {
         StagedFleet.push(tree.root()).registerForAgents(List.of(), false);
     }

@@ -3,6 +3,7 @@ package io.revtree.server;
 import static io.revtree.server.ServedNetwork.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import io.revtree.server.http.Reply;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
@@ -53,6 +54,28 @@ class FindOverHttpTest {
 
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(json(refused).get("detail").getAsString()).contains(named);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/find?pattern=/devices/*&", "/v1/tree/devices?"})
+    void allPagesHaveTheNativeForm(String url) {
+        String first = network.get(url + "limit=1&native=true").body();
+        String next =
+                JsonParser.parseString(first).getAsJsonObject().get("next").getAsString();
+
+        assertThat(List.of(first, network.get(next).body()))
+                .allSatisfy(page -> assertThat(page).contains(":\"\"").doesNotContain("ports"));
+        assertThat(network.get(url + "limit=1").body()).doesNotContain(":\"\"", "native");
+    }
+
+    @Test
+    void aNodeHasTheNativeFormInJsonAndYaml() {
+        assertThat(network.get("/v1/tree/devices/olt-01?native=true").body())
+                .contains(": \"\"")
+                .doesNotContain("ports");
+        assertThat(network.get("/v1/tree/devices/olt-01?native=true&format=yaml&depth=all")
+                        .body())
+                .contains(": \"\"", "ports:");
     }
 
     @Test

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.examples.access.Device;
 import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,39 @@ class PythonClientsTest {
         assertThat(programs.run(
                         python, program, server.getHost() + ":" + server.getPort(), tokens.add("python", Role.WRITE)))
                 .isEmpty();
+        assertDeviceIsLeftWithVlan(102);
+    }
+
+    @Test
+    @Tag("full")
+    void openApiGeneratorMakesAClientThatReadsAndWrites() throws Exception {
+        Path generator =
+                Path.of("target/openapi-generator/openapi-generator-cli.jar").toAbsolutePath();
+        Assumptions.assumeTrue(Files.exists(generator), "-Pfull downloads the generator");
+        Programs programs = new Programs(folder);
+        String token = tokens.add("python", Role.WRITE);
+        Files.writeString(
+                folder.resolve("openapi.json"),
+                network.send(HttpRequest.newBuilder(network.server.uri().resolve("/v1/openapi.json"))
+                                .header("Authorization", "Bearer " + token))
+                        .body());
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String python = folder.resolve("venv/bin/python").toString();
+
+        assertThat(programs.run(java, "-jar", generator.toString(), "generate", "-g", "python", "-i", "openapi.json"))
+                .doesNotStartWith("exit code");
+        // The client needs a newer pydantic than Debian has.
+        assertThat(programs.run(programs.python("ensurepip"), "-m", "venv", "venv"))
+                .isEmpty();
+        assertThat(programs.run(python, "-m", "pip", "install", "-r", "requirements.txt"))
+                .doesNotStartWith("exit code");
+        assertThat(programs.run(
+                        python,
+                        Programs.script("generated_client.py"),
+                        network.server.uri().toString(),
+                        token))
+                .doesNotStartWith("exit code");
+
         assertDeviceIsLeftWithVlan(102);
     }
 }

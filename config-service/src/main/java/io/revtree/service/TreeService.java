@@ -1,6 +1,8 @@
 package io.revtree.service;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -20,11 +22,13 @@ import io.revtree.internal.proto.value.ChangedLeaf;
 import io.revtree.service.request.DiffRequest;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
+import io.revtree.service.value.NodeValues;
 import io.revtree.status.Confirmations;
 import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,6 +214,19 @@ public interface TreeService {
 
     /** Returns the JSON codec for the messages of answers, which reads and writes each by its own schema. */
     JsonCodec codec();
+
+    /** Returns the codec of the native form, for single nodes that were read with some levels of children; -1 for all. */
+    default JsonCodec nativeCodec(int levels) {
+        Map<FieldDescriptor, Boolean> known = new ConcurrentHashMap<>();
+        return codec().nativeForm(levels, field -> known.computeIfAbsent(field, this::holdsChildren));
+    }
+
+    private boolean holdsChildren(FieldDescriptor field) {
+        Descriptor type = field.getContainingType();
+        return NodeValues.of(schemaOf(type), DynamicMessage.getDefaultInstance(type))
+                .at(NodeValues.path(field.getName()))
+                .holdsChildren();
+    }
 
     /** Returns the codec for the values of a write, whose errors quote no secret of the branch that is written. */
     default JsonCodec codecFor(TreeState head) {

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.revtree.cli.agent.CallJournal.Progress;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.reconciler.internal.engine.ProgramExit;
+import io.revtree.service.agent.FileHints;
 import io.revtree.service.client.AgentRoutes;
 import io.revtree.service.client.AgentRoutes.Result;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class AgentLoop {
     private volatile CompletableFuture<Result> poll = new CompletableFuture<>();
     private String lastFault = "";
     private boolean hasToldOfLostFile;
+    private boolean hasToldOfSpelling;
 
     /** Creates an agent, which falls back only if it has a journal. */
     AgentLoop(
@@ -105,6 +107,12 @@ final class AgentLoop {
                 return 0;
             }
             return !answer.isAnswered() && clock.now().isAfter(asked.plus(LONG_WAIT)) ? 1 : failures + 1;
+        }
+        if (answer.body().has(FileHints.RESPELLED) && !hasToldOfSpelling) {
+            hasToldOfSpelling = true;
+            log.accept(
+                    "warning: the file gets another spelling of names or numbers than the imported files, or an added key, so its program may misread it;"
+                            + " add --native to revtree reconcile");
         }
         make(answer.body());
         // A program that moves its file away would be called without a pause.

@@ -3,9 +3,11 @@ package io.revtree.cli.agent;
 import com.google.gson.JsonObject;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.reconciler.internal.engine.ProgramExit;
+import io.revtree.service.agent.FileHints;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The work of one call on this machine: the file, if there is one, and then the program. Not thread-safe. */
@@ -70,7 +72,7 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
             ProgramExit exit;
 
             try {
-                file.write(call.get("wanted"));
+                file.write(call);
 
                 exit = run(call);
                 if (exit.code() == 0) {
@@ -105,7 +107,7 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
     private ProgramExit run(JsonObject call) throws IOException, InterruptedException {
         JsonObject input = new JsonObject();
         call.asMap().forEach(input::add);
-        input.remove("rollback");
+        List.of("rollback", FileHints.YAML, FileHints.RESPELLED).forEach(input::remove);
         Duration timeout = Duration.ofSeconds(input.remove("timeout").getAsLong());
         return program.run(input + "\n", timeout);
     }

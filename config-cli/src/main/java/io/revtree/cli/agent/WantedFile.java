@@ -1,7 +1,8 @@
 package io.revtree.cli.agent;
 
-import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.service.agent.FileHints;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
 import java.io.IOException;
@@ -157,9 +158,17 @@ final class WantedFile implements AutoCloseable {
         }
     }
 
-    void write(JsonElement wanted) throws IOException {
+    private String text(JsonObject call) {
+        if (format == Format.JSON) {
+            return call.get("wanted").toString();
+        }
+        return call.has(FileHints.YAML) ? call.get(FileHints.YAML).getAsString() : Json.yaml(call.get("wanted"));
+    }
+
+    /** Writes the wanted node of a call. */
+    void write(JsonObject call) throws IOException {
         try {
-            DurableFiles.write(file, (format == Format.YAML ? Json.yaml(wanted) : wanted.toString()) + "\n", access);
+            DurableFiles.write(file, text(call) + "\n", access);
         } catch (FileSystemException e) {
             if (e.getOtherFile() == null) {
                 throw e;

@@ -1,5 +1,6 @@
 package io.revtree.cli.read;
 
+import com.google.protobuf.Message;
 import io.revtree.ConfigException;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
@@ -11,13 +12,17 @@ import io.revtree.service.TreeState;
 import io.revtree.service.folder.FolderExport;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.text.Format;
+import io.revtree.service.text.Json;
 import io.revtree.service.text.Text;
 import io.revtree.store.StoreException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,7 +44,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class ExportCommand extends RevealingCommand {
 
-    @Parameters(paramLabel = "PATH", arity = "0..1", description = "The node; by default /.")
+    @Parameters(paramLabel = "PATH", arity = "0..1", description = "The node or container; by default /.")
     private @Nullable String path;
 
     @Option(
@@ -73,6 +78,9 @@ public final class ExportCommand extends RevealingCommand {
     @Option(names = "--force", description = "With --dir: overwrite edits in the files that were not applied.")
     private boolean isForced;
 
+    @Mixin
+    private NativeOption form = new NativeOption();
+
     @Override
     protected boolean isPaged() {
         return directory == null;
@@ -93,6 +101,10 @@ public final class ExportCommand extends RevealingCommand {
         if (reveals()) {
             throw usage("a folder is meant for Git, and keeps secrets sealed; leave out --reveal");
         }
+        if (form.isGiven()) {
+            throw usage(
+                    "a folder is for plan and apply, and has no native form; leave out --native, or export one node without --dir");
+        }
         if (path != null) {
             throw usage("a folder has patterns instead of a PATH; give each with --split, in quotes if it has a *");
         }
@@ -104,7 +116,6 @@ public final class ExportCommand extends RevealingCommand {
                     folder,
                     new FolderExport.Options(name, patterns, format, isForced),
                     tree.head(),
-                    tree.json(),
                     state,
                     tree.service()::at,
                     (named, split, previous) -> keep(named, commit, split, previous),
@@ -139,6 +150,26 @@ public final class ExportCommand extends RevealingCommand {
 
     @Override
     void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
-        out.line(tree.json().whole(content.get(path == null ? "/" : path, -1), format == null ? Format.JSON : format));
+        String place = path == null ? "/" : path;
+        Json json = new Json(form.codec(tree, -1));
+        if (!state.place(place).isContainer()) {
+            out.line(json.whole(content.get(place, -1), format == null ? Format.JSON : format));
+            return;
+        }
+        try (Stream<Message> children = content.list(place, -1)) {
+            printList(children.iterator(), json.asFile(false), out);
+        }
+    }
+
+    private void printList(Iterator<Message> children, Json json, Output out) {
+        if (!children.hasNext()) {
+            out.line("[]");
+        } else if (format == Format.YAML) {
+            children.forEachRemaining(child -> out.line(json.yamlElement(child, true)));
+        } else {
+            for (String start = "["; children.hasNext(); start = "") {
+                out.line(start + json.whole(children.next(), Format.JSON) + (children.hasNext() ? "," : "]"));
+            }
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.revtree.cli.read;
 import io.revtree.FoundNode;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Search;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -78,11 +80,17 @@ public final class FindCommand extends ReadCommand {
                     "The fields of the table, or _path; by default the key or the path, and all fields with values except secrets.")
     private List<String> columns = List.of();
 
+    @Mixin
+    private NativeOption form = new NativeOption();
+
     @Override
     void read(TreeConnection tree, TreeState state, Output out) {
         boolean isTable = format != null || !columns.isEmpty();
         if (isTable && (text != null || (format != null && !format.equalsIgnoreCase("csv")))) {
             throw usage("the only format is csv, for a PATTERN without --text");
+        }
+        if (form.isGiven() && (isTable || text != null)) {
+            throw usage("--native is a form of JSON; leave it out for a table and for --text");
         }
         if (text != null) {
             if (!arguments.isEmpty() || (pattern != null && pattern.contains("*"))) {
@@ -104,8 +112,9 @@ public final class FindCommand extends ReadCommand {
                                     : out::exact);
             return;
         }
+        JsonCodec codec = form.codec(tree, 0).asFile(false);
         try (Stream<FoundNode> nodes = state.find(search)) {
-            nodes.forEach(node -> out.line(node.path() + "\t" + tree.json().line(node.message())));
+            nodes.forEach(node -> out.line(node.path() + "\t" + codec.line(node.message())));
         }
     }
 

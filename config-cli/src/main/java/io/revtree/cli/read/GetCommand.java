@@ -12,10 +12,12 @@ import io.revtree.service.TreeState;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.Json;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.yaml.YamlWriter;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -55,6 +57,9 @@ public final class GetCommand extends RevealingCommand {
     @ArgGroup
     private Depth depth = new Depth();
 
+    @Mixin
+    private NativeOption form = new NativeOption();
+
     private static final class Depth {
         @Option(names = "--depth", paramLabel = "N", description = "Print N levels of children too.")
         private int levels;
@@ -74,17 +79,23 @@ public final class GetCommand extends RevealingCommand {
                 throw usage("--field names one of the node's own values; leave out --depth and --deep");
             }
             NestedValue value = content.get(path, NodeValues.path(field));
-            out.line(text(value.element(), terminal().hasReader()));
+            JsonCodec codec = form.codec(tree, -1).asFile(false);
+            out.line(
+                    given == Format.YAML
+                            ? yaml(value, codec)
+                            : text(value.element(codec), terminal().hasReader()));
             return;
         }
         Format format = given == null ? Format.JSON : given;
-        Json json = tree.json();
+        Json json = new Json(form.codec(tree, levels));
         if (!state.place(path).isContainer()) {
             out.line(json.pretty(content.get(path, levels), format));
             return;
         }
+        Json items = json.asFile(false);
         try (Stream<Message> children = content.list(path, levels)) {
-            children.forEach(child -> out.line(format == Format.YAML ? json.yamlElement(child) : json.line(child)));
+            children.forEach(
+                    child -> out.line(format == Format.YAML ? items.yamlElement(child, false) : items.line(child)));
         }
     }
 
@@ -96,6 +107,12 @@ public final class GetCommand extends RevealingCommand {
                 return text;
             }
         }
-        return given == Format.YAML ? Json.yaml(value) : JsonCodec.pretty(value);
+        return JsonCodec.pretty(value);
+    }
+
+    private static String yaml(NestedValue value, JsonCodec codec) {
+        YamlWriter yaml = new YamlWriter();
+        value.write(codec, yaml);
+        return yaml.toString();
     }
 }

@@ -15,6 +15,10 @@ import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -39,7 +43,7 @@ class AgentCommandTest {
             syntax = "proto3";
             import "revtree/options.proto";
             message Fleet { repeated Host hosts = 1 [(revtree.child_node) = {key: "name"}]; }
-            message Host { string name = 1; uint64 serial = 2; string motd = 3; }
+            message Host { string name = 1; uint64 serial = 2; string motd = 3; int32 mtu = 4; map<int32, bool> vlans = 5; }
             """;
     private static final String TREE = """
             {"hosts": [{"name": "h1", "serial": "18446744073709551615", "motd": "no: <ü>\\u2028\\n"}, {"name": "a/b c+"}]}
@@ -152,6 +156,47 @@ class AgentCommandTest {
     }
 
     @Test
+    @Tag("ci")
+    void theNativeFormEndsAnotherSpellingOfTheFile() throws IOException {
+        cli.file(
+                "fleet.proto",
+                PROTO.replace("string name = 1;", "string name = 1 [(revtree.file_name) = true];")
+                        + "option (revtree.plain_spelling) = true;");
+        succeed("schema --schema ./fleet.proto");
+        succeed("set /hosts/h1 motd=hi vlans[10]=true");
+        succeed("reconcile web /hosts/* --agents");
+        program("cat >>inputs");
+
+        try (RunningCommand agent = cli.start(words("agent web /hosts/h1 @h1 --out ./h1.yaml -- ./reload.sh"))) {
+            agent.await(() -> status().contains("1 of 2 applied"));
+            assertThat(agent.printed()).contains("add --native");
+            succeed("reconcile web /hosts/* --agents --native @admin");
+            agent.await(() -> status().contains("1 of 2 applied"));
+        }
+
+        assertThat(folder.resolve("h1.yaml"))
+                .hasContent("serial: 18446744073709551615\nmotd: hi\nmtu: 0\nvlans:\n  10: true\n");
+        assertThat(folder.resolve("inputs")).content().hasLineCount(2).doesNotContain("respelled", "yaml");
+    }
+
+    @Test
+    @Tag("ci")
+    void anAgentOfAnEarlierReleaseGetsNoIntegerKeysForItsFile() throws Exception {
+        succeed("set /hosts/h1 vlans[10]=true");
+        succeed("reconcile web /hosts/* --agents --native");
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(url + "/v1/reconcilers/web/call?path=/hosts/h1&wanted_only=true&wait=5m"))
+                .header("Authorization", "Bearer " + Files.readString(folder.resolve("h1.token")))
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("upgrade the agent");
+    }
+
+    @Test
     void mistakesThatNoWaitingMendsEndTheCommand() {
         cli.run(words("reconcile web /hosts/* --agents -- true")).fails(2, "belongs to revtree agent");
         cli.run(words("reconcile web /hosts/* --agents --waves 1 --check true")).fails(2, "leave out --check");
@@ -250,7 +295,8 @@ class AgentCommandTest {
                         .waitFor())
                 .as("jq, curl and timeout are installed")
                 .isZero();
-        succeed("reconcile web /hosts/* --agents --timeout 10m");
+        succeed("reconcile web /hosts/* --agents --timeout 10m" + (script.equals(shown(3)) ? " --native" : ""));
+        cli.run("set", "/hosts/a%2Fb c+", "serial=9007199254740993").commit();
         // The first call spoils the token, and the pause after the refusal mends it.
         program("mv good.token admin.token");
         Files.move(folder.resolve("reload.sh"), folder.resolve("sleep"));
@@ -282,6 +328,11 @@ class AgentCommandTest {
         }
 
         assertThat(folder.resolve("log")).content().contains("status 401");
-        assertThat(folder.resolve("input")).content().contains("a/b c+").doesNotContain("timeout", "rollback");
+        assertThat(folder.resolve("input"))
+                .content()
+                .contains(
+                        "a/b c+",
+                        script.equals(shown(3)) ? ":9007199254740993,\"motd\":\"\",\"mtu\":0," : "9007199254740993")
+                .doesNotContain("timeout", "rollback");
     }
 }

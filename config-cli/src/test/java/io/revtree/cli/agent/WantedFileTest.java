@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -122,7 +121,8 @@ class WantedFileTest {
         try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE)) {
             file.backUp();
             Files.createDirectory(name); // refuses it as a mount does, which would need privileges
-            assertThatThrownBy(() -> file.write(new JsonPrimitive(1)))
+            assertThatThrownBy(() ->
+                            file.write(JsonParser.parseString("{\"wanted\": 1}").getAsJsonObject()))
                     .hasMessageContaining("mount the folder instead of the file");
         }
 

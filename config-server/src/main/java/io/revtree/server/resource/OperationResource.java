@@ -2,6 +2,7 @@ package io.revtree.server.resource;
 
 import io.revtree.CommitId;
 import io.revtree.UnexpectedChangeException;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.server.Role;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.JsonBody;
@@ -10,9 +11,11 @@ import io.revtree.server.http.Problem;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.Route;
 import io.revtree.server.http.TreeUrl;
+import io.revtree.server.http.ValueForm;
 import io.revtree.service.bind.Member;
 import io.revtree.service.bind.NextPage;
 import io.revtree.service.bind.RecordType;
+import io.revtree.service.json.TreeJson;
 import io.revtree.service.operation.Operation;
 import io.revtree.service.operation.OperationType;
 import io.revtree.service.operation.Served;
@@ -64,7 +67,7 @@ record OperationResource(OperationType type) {
             return Reply.empty(204);
         }
         Reply reply = Reply.object(out -> {
-            call.json().members(out, answer);
+            json(call, request).members(out, answer);
             if (answer instanceof NextPage.Paged page && page.next() != null) {
                 out.name("next").value(call.link(call.path()) + query(request, page.next()));
             }
@@ -75,6 +78,14 @@ record OperationResource(OperationType type) {
         }
         String created = request.created(answer);
         return created == null ? reply : reply.with(201).with("Location", call.link(created));
+    }
+
+    private static TreeJson json(HttpCall call, Operation<?> request) {
+        if (!request.isNative() || ValueForm.of(call.request()).isBinary()) {
+            return call.json();
+        }
+        JsonCodec codec = call.tree().nativeCodec(0).asFile(false);
+        return new TreeJson((out, node) -> out.jsonValue(codec.line(node)));
     }
 
     private String query(Operation<?> request, NextPage next) {

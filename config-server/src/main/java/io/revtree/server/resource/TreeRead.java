@@ -36,6 +36,7 @@ final class TreeRead {
     private final String path;
     private final boolean reveals;
     private final boolean isBinary;
+    private final boolean isNative;
     private final TreeState state;
     private final Unrevealed unrevealed = new Unrevealed();
 
@@ -44,6 +45,7 @@ final class TreeRead {
         this.isBinary = ValueForm.of(call.request()).isBinary();
         this.path = TreeResource.path(call);
         this.reveals = call.parameters().flag("reveal");
+        this.isNative = call.parameters().flag("native");
         if (reveals) {
             call.admission().requireMayReveal();
         }
@@ -55,6 +57,10 @@ final class TreeRead {
         FieldPath field = TreeResource.field(call);
         Reply reply = field == null ? read.place() : read.value(field);
         return (read.reveals ? read.withSecrets(reply) : reply).showing(read.state.commit());
+    }
+
+    private JsonCodec codec(int depth) {
+        return isNative ? call.tree().nativeCodec(depth) : call.tree().codec();
     }
 
     private NodeReader reader() {
@@ -81,8 +87,9 @@ final class TreeRead {
             throw HttpFault.badRequest(
                     "a container has no YAML; read one of its children, or its owner with depth=all");
         }
-        Supplier<Reply> content = () ->
-                page == null ? node(reader().get(path, depth), isYaml) : list(place.path(), depth, page, isTagged);
+        Supplier<Reply> content = () -> page == null
+                ? node(reader().get(path, depth), codec(depth), isYaml)
+                : list(place.path(), depth, page, isTagged);
         if (isContainer != place.isContainer()) {
             return content.get(); // which the service refuses, also for an absent node
         }
@@ -94,11 +101,12 @@ final class TreeRead {
         boolean isYaml = isYaml();
         call.parameters().refuseOthers();
         NestedValue value = reader().get(path, field);
+        JsonCodec codec = codec(-1).asFile(false);
         return tagged(
                 0,
                 () -> isYaml
-                        ? YamlReply.of(out -> out.value(value.element()))
-                        : Reply.text(Reply.JSON, JsonCodec.pretty(value.element()) + "\n"));
+                        ? YamlReply.of(out -> value.write(codec, out))
+                        : Reply.text(Reply.JSON, JsonCodec.pretty(value.element(codec)) + "\n"));
     }
 
     /** Answers with the entity tag, and with the content unless the client has it. Plain secrets have no tag. */
@@ -128,18 +136,19 @@ final class TreeRead {
         };
     }
 
-    private Reply node(Message node, boolean isYaml) {
+    private Reply node(Message node, JsonCodec codec, boolean isYaml) {
         return isYaml
-                ? YamlReply.of(out -> call.tree().codec().write(node, false, out))
-                : Reply.json(out -> write(out, call.json(), node, true));
+                ? YamlReply.of(out -> codec.write(node, false, out))
+                : Reply.json(out -> write(out, call.json(), codec, node, true));
     }
 
     /** Writes a node of any size. */
-    private void write(RawJsonWriter out, TreeJson json, Message node, boolean isPretty) throws IOException {
+    private void write(RawJsonWriter out, TreeJson json, JsonCodec codec, Message node, boolean isPretty)
+            throws IOException {
         if (isBinary) {
             json.value(out, node);
         } else {
-            call.tree().codec().print(node, isPretty, out.rawValue());
+            codec.print(node, isPretty, out.rawValue());
         }
     }
 
@@ -147,13 +156,14 @@ final class TreeRead {
         Page<String> keys = state.keys(container.toString(), page);
         TreeJson json = call.json();
         NodeReader reader = reader();
+        JsonCodec codec = codec(depth).asFile(false);
         return Reply.object(out -> {
             out.name("items").beginArray();
             for (String key : keys.items()) {
                 out.beginObject();
                 out.name("key").value(key);
                 out.name("value");
-                write(out, json, reader.item(container.with(key).toString(), depth), false);
+                write(out, json, codec, reader.item(container.with(key).toString(), depth), false);
                 out.endObject();
             }
             out.endArray();
@@ -167,6 +177,7 @@ final class TreeRead {
                                 + (url.contains("?") ? "&" : "?")
                                 + TreeUrl.nextPage(state.commit(), keys.last(), page)
                                 + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth))
+                                + (isNative ? "&native=true" : "")
                                 + (isTagged ? "" : "&etag=false")
                                 + (reveals ? "&reveal=true" : ""));
             }

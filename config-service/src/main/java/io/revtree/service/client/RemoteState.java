@@ -196,7 +196,13 @@ class RemoteState implements TreeState {
         String at = commit.id().toString();
         return pages(
                 (@Nullable FoundNode last) -> ApiRequest.of(new FindNodes(
-                        search.pattern(), search.where(), at, last == null ? search.after() : last.path(), 0, false)),
+                        search.pattern(),
+                        search.where(),
+                        at,
+                        last == null ? search.after() : last.path(),
+                        0,
+                        false,
+                        false)),
                 page -> answers.read(NodePage.class, page).items());
     }
 

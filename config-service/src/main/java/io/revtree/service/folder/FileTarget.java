@@ -11,10 +11,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.util.align.CommonSubsequence;
+import io.revtree.service.value.MapFile;
 import io.revtree.service.value.ParsedValue;
 import io.revtree.service.yaml.YamlTarget;
 import java.util.Collections;
@@ -69,7 +71,13 @@ final class FileTarget {
         level.keyFields().stream()
                 .filter(key -> member(file, key) == null)
                 .forEach(key -> wanted.remove(key.getName()));
-        JsonObject value = target.message(file, wanted, level.declared.type(), level.declared);
+        FieldDescriptor content = FileForm.content(level.declared.type());
+        JsonObject value = content != null
+                        && MapFile.holds(node, level.declared.keyFields(), codec)
+                        && !file.has(content.getName())
+                ? target.value(file, Objects.requireNonNull(member(wanted, content)), content, false, null)
+                        .getAsJsonObject()
+                : target.message(file, wanted, level.declared.type(), level.declared);
         file.keySet().stream().filter(stays).forEach(name -> value.add(name, file.get(name)));
         return new YamlTarget(value, target.partners, target.defaults);
     }

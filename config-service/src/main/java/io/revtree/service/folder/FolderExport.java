@@ -19,7 +19,6 @@ import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.InputListener;
-import io.revtree.service.text.Json;
 import io.revtree.service.text.Text;
 import io.revtree.service.yaml.YamlEditor;
 import java.nio.file.Files;
@@ -81,7 +80,7 @@ public final class FolderExport {
     private final Path directory;
     private final Options options;
     private final TreeHead head;
-    private final Json json;
+
     private final TreeState state;
     private final Function<String, TreeState> states;
     private final InputListener listener;
@@ -95,7 +94,6 @@ public final class FolderExport {
             Path directory,
             Options options,
             TreeHead head,
-            Json json,
             TreeState state,
             Function<String, TreeState> states,
             InputListener listener) {
@@ -103,7 +101,7 @@ public final class FolderExport {
         this.directory = directory;
         this.options = options;
         this.head = head;
-        this.json = json;
+
         this.state = state;
         this.listener = listener;
         this.folder = FolderTexts.readAny(directory, listener);
@@ -124,7 +122,6 @@ public final class FolderExport {
             Path directory,
             Options options,
             TreeHead head,
-            Json json,
             TreeState state,
             Function<String, TreeState> states,
             Keeper keeper,
@@ -136,7 +133,7 @@ public final class FolderExport {
             throw RequestException.malformed(directory + " has no " + Manifest.FILE
                     + " yet; say which nodes get files, as in --split / or --split '/sites/*'");
         }
-        return new FolderExport(directory, options, head, json, state, states, listener).export(keeper);
+        return new FolderExport(directory, options, head, state, states, listener).export(keeper);
     }
 
     private Result export(Keeper keeper) {
@@ -380,17 +377,15 @@ public final class FolderExport {
             String before = folder.texts().get(name);
             Message written = files.nodes().get(path.toString());
             // A file that is as an export wrote it has nothing to keep, and writing is faster than editing.
-            String edited = file == null || before == null || (written != null && before.equals(text(name, written)))
+            String edited = file == null
+                            || before == null
+                            || (written != null && before.equals(editor.text(name, path, written)))
                     ? null
                     : editor.edit(file, before, content);
-            writeFile(writer, name, edited != null ? edited : inStyleOf(name, text(name, content)));
+            writeFile(writer, name, edited != null ? edited : inStyleOf(name, editor.text(name, path, content)));
             counter.run();
         });
         return names;
-    }
-
-    private String text(String name, Message content) {
-        return json.whole(content, Format.ofFile(name)) + "\n";
     }
 
     private void writeFile(FolderWriter writer, String name, String text) {

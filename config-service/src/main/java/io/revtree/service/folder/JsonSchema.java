@@ -13,6 +13,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Value;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,6 +79,13 @@ public final class JsonSchema {
             schema.addProperty("type", "object");
             // These members hold the anchors of a YAML file, or name this schema.
             schema.getAsJsonObject("patternProperties").add("^(x-|\\.|\\$schema$)", new JsonObject());
+        }
+        FieldDescriptor content = FileForm.content(top);
+        if (content != null) {
+            JsonObject map = field(content, secrets.contains(content.getFullName()), List.of());
+            schema.add(
+                    "additionalProperties",
+                    Objects.requireNonNullElse(map.get("additionalProperties"), new JsonObject()));
         }
         while (!unwritten.isEmpty()) {
             unwritten.remove().run();

@@ -42,6 +42,11 @@ public interface Operation<A extends Record> {
         return FirstChanges.STANDARD_MAX;
     }
 
+    /** Returns whether the JSON of the answer has its nodes, which lack their children, in the native form. */
+    default boolean isNative() {
+        return false;
+    }
+
     /** The caller of an operation. */
     interface Context {
 

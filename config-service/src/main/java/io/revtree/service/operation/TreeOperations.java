@@ -41,6 +41,7 @@ public interface TreeOperations {
      * @param at the revision: a commit, tag or branch, or as in {@code main~2}; by default the newest commit
      * @param after the path after which the page begins
      * @param dryRun whether the search is only checked, and finds nothing
+     * @param isNative whether nodes have the native form: with zeros, and with integers as numbers
      */
     @Served(rpc = "Find", method = "GET", path = "/v1/find", role = READ)
     record FindNodes(
@@ -49,7 +50,8 @@ public interface TreeOperations {
             @Nullable String at,
             @Nullable String after,
             @Bind(PAGE_LIMIT) int limit,
-            @Bind(NO_PROTO) boolean dryRun)
+            @Bind(NO_PROTO) boolean dryRun,
+            @Bind(value = NO_PROTO, name = "native") boolean isNative)
             implements Operation<NodePage> {
         @Override
         public NodePage run(Context call) {

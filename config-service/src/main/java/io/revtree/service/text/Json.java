@@ -43,11 +43,16 @@ public final class Json {
         return yaml.toString();
     }
 
-    /** Returns a message as one element of a YAML list. */
-    public String yamlElement(Message message) {
+    /** Returns this converter {@linkplain JsonCodec#asFile with or without the form of a file}. */
+    public Json asFile(boolean isFile) {
+        return new Json(codec.asFile(isFile));
+    }
+
+    /** Returns a message as one element of a YAML list, spelled as by {@link #whole} or by {@link #pretty}. */
+    public String yamlElement(Message message, boolean whole) {
         YamlWriter yaml = new YamlWriter();
         yaml.beginArray();
-        codec.write(message, false, yaml);
+        codec.write(message, whole, yaml);
         yaml.endArray();
         return yaml.toString();
     }

@@ -4,8 +4,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.json.ValuePositions;
@@ -42,12 +44,25 @@ public final class MapFile implements JsonSource {
     }
 
     /** Returns whether the names at the top of a text are those of entries. A node may also be written with its fields, as in a list. */
-    public static boolean isMap(JsonObject members, FieldDescriptor content) {
+    private static boolean isMap(JsonObject members, FieldDescriptor content) {
         Set<String> fields = new HashSet<>(Set.of("@unknown"));
         content.getContainingType()
                 .getFields()
                 .forEach(each -> fields.addAll(List.of(each.getName(), each.getJsonName())));
         return !members.has(content.getName()) && !fields.containsAll(members.keySet());
+    }
+
+    /** Returns whether a node reads back equal from a file with only its map, given the fields that the name of that file tells. */
+    public static boolean holds(Message node, List<String> key, JsonCodec codec) {
+        FieldDescriptor content = FileForm.content(node.getDescriptorForType());
+        return content != null
+                && node.getUnknownFields().asMap().isEmpty()
+                && node.getAllFields().keySet().stream()
+                        .allMatch(field ->
+                                field.equals(content) || (FileForm.isName(field) && key.contains(field.getName())))
+                && codec.asFile(true).element(node) instanceof JsonObject members
+                && !members.has("$schema")
+                && isMap(members, content);
     }
 
     @Override

@@ -214,7 +214,8 @@ public final class ReconcileCommand extends ServiceCommand {
             builder.registerForAgents(reads, readsReferences);
         }
         note("the servers take up " + name + " on the branch " + branch + " within seconds; start revtree agent " + name
-                + " PATH for its targets");
+                + " PATH for its targets"
+                + (options.isNative() ? ". With --native, a server before release 0.5 makes no calls" : ""));
     }
 
     @SuppressWarnings("try") // the gauges only need closing

@@ -56,6 +56,15 @@ public final class ReconcilerOptions {
                     "The field by which the command finds a device. Removing a target whose value another one has is then a move. It is stored; none removes it.")
     private @Nullable String identity;
 
+    @Option(
+            names = "--native",
+            description =
+                    "Give nodes to the command or the agents as get --native prints them. It is stored, and switching makes all targets due.")
+    private boolean isNative;
+
+    @Option(names = "--no-native", description = "Remove a stored --native.")
+    private boolean isNotNative;
+
     @Option(names = "--sealed", description = "Give secrets to the command as sealed texts, without a key.")
     private boolean isSealed;
 
@@ -110,6 +119,10 @@ public final class ReconcilerOptions {
         return timeout;
     }
 
+    boolean isNative() {
+        return isNative;
+    }
+
     boolean isSealed() {
         return isSealed;
     }
@@ -131,6 +144,11 @@ public final class ReconcilerOptions {
         set("--pause-after", pauseAfter, builder::pauseAfterFailures);
         set("--identity", identity, builder::identity);
         set("--instance", instance, builder::instance);
+        if (isNative && isNotNative) {
+            throw new UsageFault("give either --native or --no-native");
+        } else if (isNative || isNotNative) {
+            builder.nativeForm(isNative);
+        }
     }
 
     /** @param checks makes the check for drift from the name of a program */

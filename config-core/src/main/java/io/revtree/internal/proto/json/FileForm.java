@@ -2,24 +2,29 @@ package io.revtree.internal.proto.json;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.GeneratedMessage;
 import io.revtree.options.Options;
 import org.jspecify.annotations.Nullable;
 
-/** The options by which a schema describes the file of a node: {@code revtree.file_name} and {@code revtree.file_content}. */
+/** The options by which a schema describes the file of a node, which {@code revtree/options.proto} declares. */
 public final class FileForm {
     private FileForm() {}
 
+    /** Returns whether the fields of a proto file are spelled as in hand-written files. */
+    public static boolean hasPlainSpelling(FileDescriptor file) {
+        return isSet(file.getOptions(), Options.plainSpelling);
+    }
+
     /** Returns whether the value of a field is the name of the file, and not a part of its text. */
     public static boolean isName(FieldDescriptor field) {
-        return isSet(field.getOptions(), Options.FILE_NAME_FIELD_NUMBER);
+        return isSet(field.getOptions(), Options.fileName);
     }
 
     /** Returns the map or Struct with the names at the top of a file; null if these names are fields. */
     public static @Nullable FieldDescriptor content(Descriptor type) {
         for (FieldDescriptor field : type.getFields()) {
-            if ((field.isMapField() || isStruct(field))
-                    && isSet(field.getOptions(), Options.FILE_CONTENT_FIELD_NUMBER)) {
+            if ((field.isMapField() || isStruct(field)) && isSet(field.getOptions(), Options.fileContent)) {
                 return field;
             }
         }
@@ -32,7 +37,13 @@ public final class FileForm {
                 && field.getMessageType().getFullName().equals("google.protobuf.Struct");
     }
 
-    private static boolean isSet(Message options, int number) {
-        return options.getUnknownFields().getField(number).getVarintList().contains(1L);
+    /** A generated class has the option as an extension, and a stored schema as an unknown field. */
+    private static <O extends GeneratedMessage.ExtendableMessage<O>> boolean isSet(
+            O options, GeneratedMessage.GeneratedExtension<O, Boolean> option) {
+        return options.getUnknownFields()
+                        .getField(option.getNumber())
+                        .getVarintList()
+                        .contains(1L)
+                || options.getExtension(option);
     }
 }

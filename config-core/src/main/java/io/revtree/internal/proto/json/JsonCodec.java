@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,17 +88,18 @@ public final class JsonCodec {
      * @return the codec, which reads as this one does
      */
     public JsonCodec nativeForm() {
-        return nativeForm(-1);
+        return nativeForm(-1, field -> false);
     }
 
     /**
      * Returns the {@linkplain #nativeForm() native form} for a node that may lack children.
      *
      * @param levels the levels of children that were read; -1 for all
+     * @param holdsChildren tells which message fields of a node are for its children
      * @return the codec
      */
-    public JsonCodec nativeForm(int levels) {
-        return new JsonCodec(types, secrets, new JsonForm(false, true, true, levels));
+    public JsonCodec nativeForm(int levels, Predicate<FieldDescriptor> holdsChildren) {
+        return new JsonCodec(types, secrets, new JsonForm(false, true, true, levels, holdsChildren));
     }
 
     /**

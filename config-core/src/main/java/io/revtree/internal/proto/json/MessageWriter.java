@@ -11,7 +11,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
-import io.revtree.options.Options;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,8 +139,9 @@ final class MessageWriter {
         return form.isNative() && !isPlain(collection) && !(levels == 0 && isChild(collection));
     }
 
-    private static boolean isChild(FieldDescriptor field) {
-        return field.getOptions().getUnknownFields().hasField(Options.CHILD_NODE_FIELD_NUMBER);
+    private boolean isChild(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                && form.holdsChildren().test(field);
     }
 
     private void writeFields(Message message, Map<FieldDescriptor, Object> fields) {
@@ -177,7 +177,7 @@ final class MessageWriter {
     }
 
     private boolean isPlain(FieldDescriptor field) {
-        return (form.isWhole() || form.isNative()) && Scalars.hasPlainSpelling(field);
+        return (form.isWhole() || form.isNative()) && FileForm.hasPlainSpelling(field.getFile());
     }
 
     private boolean hasPlainNumbers(FieldDescriptor field) {

@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.options.Options;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -33,16 +32,6 @@ final class Scalars {
     private static final Map<String, Boolean> BOOL_WORDS = Map.of("yes", true, "on", true, "no", false, "off", false);
 
     private Scalars() {}
-
-    /** Returns whether the file of a field has the option {@code revtree.plain_spelling}. */
-    static boolean hasPlainSpelling(FieldDescriptor field) {
-        return field.getFile()
-                .getOptions()
-                .getUnknownFields()
-                .getField(Options.PLAIN_SPELLING_FIELD_NUMBER)
-                .getVarintList()
-                .contains(1L);
-    }
 
     static JsonElement json(FieldDescriptor field, Object value) {
         return switch (field.getType()) {
@@ -114,8 +103,9 @@ final class Scalars {
                 yield bits == null ? number(json, false) : bits.getDouble();
             }
             case BOOL -> {
-                Boolean word =
-                        hasPlainSpelling(field) ? BOOL_WORDS.get(text(json).toLowerCase(Locale.ROOT)) : null;
+                Boolean word = FileForm.hasPlainSpelling(field.getFile())
+                        ? BOOL_WORDS.get(text(json).toLowerCase(Locale.ROOT))
+                        : null;
                 yield word == null ? bool(json) : word;
             }
             case STRING -> string(json);

@@ -37,6 +37,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The same for a reconciler that knows its devices by a field, which release 0.4 would wipe. */
     public static final String IDENTITY = "identity";
 
+    /** The same for a reconciler whose calls have the native form, which release 0.4 cannot write. */
+    public static final String NATIVE = "native";
+
     private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
 
     /**
@@ -69,8 +72,8 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** Returns the body with the features that follow from its types. */
     SchemaBody ofTypes() {
         return requiring(required.stream()
-                .filter(feature ->
-                        !List.of(ROLLOUTS, WAVES, AGENTS, DISPUTES, IDENTITY).contains(feature))
+                .filter(feature -> !List.of(ROLLOUTS, WAVES, AGENTS, DISPUTES, IDENTITY, NATIVE)
+                        .contains(feature))
                 .toList());
     }
 

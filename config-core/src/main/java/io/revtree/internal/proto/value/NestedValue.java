@@ -13,6 +13,7 @@ import io.revtree.InvalidPathException;
 import io.revtree.TypeMismatchException;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonSink;
 import io.revtree.internal.proto.json.JsonSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -401,6 +402,11 @@ public final class NestedValue implements FieldValue {
 
     /** Returns the value of {@link #json}. */
     public JsonElement element() {
+        return element(types.codec());
+    }
+
+    /** Returns the value in the form of another codec. */
+    public JsonElement element(JsonCodec codec) {
         if (value == null) {
             return JsonNull.INSTANCE;
         }
@@ -408,8 +414,17 @@ public final class NestedValue implements FieldValue {
             return unknown.json();
         }
         return value instanceof Message message
-                ? types.codec().element(message)
-                : types.codec().element(Objects.requireNonNull(field), value);
+                ? codec.element(message)
+                : codec.element(Objects.requireNonNull(field), value);
+    }
+
+    /** Writes the value in the form of a codec. Unlike an element, a sink learns which names are integers. */
+    public void write(JsonCodec codec, JsonSink sink) {
+        if (field != null && (value instanceof Message || value instanceof List)) {
+            codec.write(field, value, sink);
+        } else {
+            sink.value(element(codec));
+        }
     }
 
     /** Returns the value without the quotes of a text; the JSON of any other value. */

@@ -115,6 +115,7 @@ public final class Records {
                         hasAgents() ? SchemaBody.AGENTS : null,
                         header.getDisputed() > 0 ? SchemaBody.DISPUTES : null,
                         hasIdentity() ? SchemaBody.IDENTITY : null,
+                        header.getNativeForm() || header.getCallsNative() ? SchemaBody.NATIVE : null,
                         hasWaves() ? SchemaBody.ROLLOUTS : null,
                         hasPlan() ? SchemaBody.WAVES : null)
                 .filter(Objects::nonNull)

@@ -45,8 +45,9 @@ public final class Assignment {
      * @param number the number for fencing; 0 for an observation
      * @param count the number of calls for the present state, with this one; 0 for an observation
      * @param isCertain whether the device is known to have the applied state
+     * @param isNative whether a program gets the nodes in the native form
      */
-    public record Attempt(long number, int count, boolean isCertain) {}
+    public record Attempt(long number, int count, boolean isCertain, boolean isNative) {}
 
     private final Ledger ledger;
     private final CommitState state;

@@ -41,6 +41,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -176,6 +177,7 @@ public final class Ledger {
             return; // a server must not bring back a reconciler that an admin has forgotten
         }
         AtomicReference<@Nullable String> change = new AtomicReference<>();
+        AtomicBoolean isNative = new AtomicBoolean();
         commit(records -> {
             boolean isNew = !records.isRegistered();
             StoredOptions before = StoredOptions.of(records.header());
@@ -197,11 +199,16 @@ public final class Ledger {
             if (isNew || given != null) {
                 policy.storeIn(name, records);
             }
+            isNative.set(records.header().getNativeForm());
             if (!isNew && given != null) {
                 change.compareAndSet(
                         null, StoredOptions.of(records.header(), policy.reads()).changeSince(before));
             }
         });
+        if (given != null) {
+            // A program reads one form, so a later instance with another option must not change that of this one.
+            policy = given.withNativeForm(isNative.get());
+        }
         if (change.get() != null) {
             LOG.warn("Reconciler {}: {}", name, change.get());
         }
@@ -317,7 +324,8 @@ public final class Ledger {
                 return null;
             }
             CommitState state = stateOf(fetched);
-            var attempt = new Assignment.Attempt(number, row.trouble().attempts(), false);
+            var attempt = new Assignment.Attempt(
+                    number, row.trouble().attempts(), false, records.header().getCallsNative());
             CallLimits limits = AgentSettings.of(records.header().getAgents()).limits();
             return state == null
                     ? null
@@ -378,6 +386,7 @@ public final class Ledger {
         WaveClock unused = edit.settled();
         if (records.hasAgents()) {
             NewReads.repeatCalls(edit, DeclaredReads.of(records.header()));
+            edit.useForm(records.header().getNativeForm());
         }
         return edit;
     }
@@ -400,6 +409,11 @@ public final class Ledger {
     @Nullable
     DeclaredReads reads() {
         return policy.reads();
+    }
+
+    /** Returns whether the program of this instance reads the native form. */
+    boolean isNative() {
+        return policy.isNative();
     }
 
     LedgerSubject subject() {

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,6 +92,38 @@ public final class LedgerEdit {
         UnseenFields.repeatCalls(this);
         if (!records.hasAgents()) {
             NewReads.repeatCalls(this, ledger.reads());
+            if (ledger.reads() == null) {
+                header.setCallsNative(header.getNativeForm()); // a driver in Java gets messages
+            } else {
+                useForm(ledger.isNative());
+            }
+        }
+    }
+
+    /** Sets the form of the next calls. Another form makes all targets due, since a device may lack a zero that no commit would bring. */
+    void useForm(boolean isNative) {
+        if (header.getCallsNative() != isNative) {
+            header.setCallsNative(isNative);
+            repeatCalls(last -> true, TargetState::isRunning);
+        }
+    }
+
+    /** Makes the targets due whose last call or open call had an outdated input. They pass the waves anew. */
+    void repeatCalls(Predicate<Result> last, Predicate<TargetState> open) {
+        List<String> outdated = Stream.concat(
+                        records.results().filter(last).map(Records::path),
+                        records.pending().filter(open).map(TargetState::path))
+                .distinct()
+                .filter(path ->
+                        !records.state(path).isRemoved() && !records.state(path).isDrifted())
+                .toList();
+        for (String path : outdated) {
+            makeDue(path);
+            carriers().ifPresent(carriers -> carriers.forgetPassed(path));
+        }
+        if (!outdated.isEmpty()) {
+            carriers().ifPresent(carriers -> carriers.describeAll(true));
+            WaveClock unused = settled();
         }
     }
 
@@ -182,7 +215,7 @@ public final class LedgerEdit {
                 && !old.device().isUncertain()
                 && !last.getApplied().getIsConverted()
                 && isWhole(path, last.getApplied().getState());
-        var attempt = new Assignment.Attempt(number, old.trouble().attempts() + 1, isCertain);
+        var attempt = new Assignment.Attempt(number, old.trouble().attempts() + 1, isCertain, header.getCallsNative());
         Assignment call = new Assignment(ledger, head, last, old, attempt, records.hasAgents());
         ByteString commit = call.isRemoved()
                 ? ByteString.EMPTY
@@ -396,7 +429,7 @@ public final class LedgerEdit {
                         head,
                         row,
                         TargetState.applied(Records.path(row)),
-                        new Assignment.Attempt(0, 0, false),
+                        new Assignment.Attempt(0, 0, false, header.getCallsNative()),
                         false))
                 .toList();
     }

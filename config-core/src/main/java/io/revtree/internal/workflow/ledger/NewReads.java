@@ -6,7 +6,6 @@ import io.revtree.internal.workflow.call.DeclaredReads;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
-import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallState;
 import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Header;
@@ -15,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,21 +44,7 @@ final class NewReads {
         }
         header.setReads(reads.stored());
         NewReads search = new NewReads(edit.head(), reads);
-        List<String> lacking = Stream.concat(
-                        records.results().filter(search::lacksRead).map(Records::path),
-                        records.pending().filter(search::runsWithoutRead).map(TargetState::path))
-                .distinct()
-                .filter(path ->
-                        !records.state(path).isRemoved() && !records.state(path).isDrifted())
-                .toList();
-        for (String path : lacking) {
-            edit.makeDue(path);
-            edit.carriers().ifPresent(carriers -> carriers.forgetPassed(path));
-        }
-        if (!lacking.isEmpty()) {
-            edit.carriers().ifPresent(carriers -> carriers.describeAll(true));
-            WaveClock unused = edit.settled();
-        }
+        edit.repeatCalls(search::lacksRead, search::runsWithoutRead);
     }
 
     private boolean lacksRead(Result last) {

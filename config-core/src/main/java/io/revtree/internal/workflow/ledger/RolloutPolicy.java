@@ -13,6 +13,7 @@ import io.revtree.internal.workflow.report.StoredOptions;
 import io.revtree.internal.workflow.rollout.CallWindow;
 import io.revtree.ledger.LedgerProtos.Policy;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +24,7 @@ public final class RolloutPolicy {
 
     /** The options of an instance that follows the stored policy. */
     public static final RolloutPolicy STORED =
-            new RolloutPolicy(Policy.newBuilder().setWaveTimeout(TimeUnit.MINUTES.toMicros(10)), false, "", null);
+            new RolloutPolicy(Policy.newBuilder().setWaveTimeout(TimeUnit.MINUTES.toMicros(10)), false, "", null, null);
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
 
@@ -37,8 +38,16 @@ public final class RolloutPolicy {
 
     private final @Nullable DeclaredReads reads;
 
+    /** Null to follow the stored form. */
+    private final @Nullable Boolean isNative;
+
     private RolloutPolicy(
-            Policy.Builder policy, boolean excusesAbsent, String identity, @Nullable DeclaredReads reads) {
+            Policy.Builder policy,
+            boolean excusesAbsent,
+            String identity,
+            @Nullable DeclaredReads reads,
+            @Nullable Boolean isNative) {
+        this.isNative = isNative;
         this.policy = policy.build();
         this.excusesAbsent = excusesAbsent;
         this.identity = identity;
@@ -46,24 +55,32 @@ public final class RolloutPolicy {
     }
 
     private RolloutPolicy with(Policy.Builder other) {
-        return new RolloutPolicy(other, excusesAbsent, identity, reads);
+        return new RolloutPolicy(other, excusesAbsent, identity, reads, isNative);
     }
 
     public RolloutPolicy excusingAbsent(boolean excuses) {
-        return new RolloutPolicy(policy.toBuilder(), excuses, identity, reads);
+        return new RolloutPolicy(policy.toBuilder(), excuses, identity, reads, isNative);
     }
 
     public RolloutPolicy withIdentity(String field) {
-        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, filled("the field", field), reads);
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, filled("the field", field), reads, isNative);
     }
 
     public RolloutPolicy withReads(DeclaredReads declared) {
-        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, declared);
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, declared, isNative);
     }
 
     @Nullable
     DeclaredReads reads() {
         return reads;
+    }
+
+    public RolloutPolicy withNativeForm(boolean isOn) {
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, reads, isOn);
+    }
+
+    boolean isNative() {
+        return Objects.requireNonNullElse(isNative, false);
     }
 
     public boolean hasIdentity() {
@@ -145,6 +162,9 @@ public final class RolloutPolicy {
      * @throws ReconcilerException if the instance cannot follow the stored one
      */
     void storeIn(String name, Records records) {
+        if (isNative != null) {
+            records.header().setNativeForm(isNative);
+        }
         String field = hasIdentity() ? identity : "";
         if (!identity.isEmpty() && !field.equals(records.header().getIdentity())) {
             records.header().setIdentity(field).clearHasClaims();

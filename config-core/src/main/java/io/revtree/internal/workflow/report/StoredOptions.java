@@ -38,6 +38,7 @@ public final class StoredOptions {
             all.flag("--refs", reads.hasReferences());
             reads.paths().forEach(path -> all.flag("--read " + quoted(path), true));
         }
+        all.flag("--native", header.getNativeForm());
         all.value("--identity", header.getIdentity());
         if (header.hasAgents()) {
             all.addLimits(AgentSettings.of(header.getAgents()));

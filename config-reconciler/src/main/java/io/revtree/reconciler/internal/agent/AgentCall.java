@@ -30,6 +30,7 @@ public final class AgentCall {
     private final boolean isRollback;
     private final ErrorText errors = new ErrorText();
     private final Set<String> revealed = new LinkedHashSet<>();
+    private @Nullable Message wanted;
 
     AgentCall(AgentAssignment given) {
         this.assignment = given.call();
@@ -55,8 +56,10 @@ public final class AgentCall {
 
     /** Returns the input of a driver, with the two members that an agent needs itself. It throws if a right or a key is missing. */
     public JsonObject input(JsonCodec codec, AgentRights rights) {
+        AssignedTarget<Message> target = new AssignedTarget<>(assignment, Message.class, revealing(path(), rights));
+        wanted = target.isRemoved() ? null : target.wanted();
         JsonObject input = new CallInput(codec, settings.reads(), assignment::isContainer, settings.readsReferences())
-                .of(new AssignedTarget<>(assignment, Message.class, revealing(path(), rights)), read -> {
+                .of(target, read -> {
                     rights.requireRead(path(), read);
                     return assignment.view(revealing(read, rights));
                 });
@@ -74,6 +77,15 @@ public final class AgentCall {
                     rights.requireReveal(path(), place);
                     revealed.add(place);
                 };
+    }
+
+    /** Returns the wanted node of the {@link #input}; null for a removal. */
+    public @Nullable Message wanted() {
+        return wanted;
+    }
+
+    public boolean isNative() {
+        return assignment.attempt().isNative();
     }
 
     /** Returns the paths whose plain secrets are in the {@link #input}. */

@@ -41,6 +41,10 @@ public final class AssignedTarget<M extends Message> implements Target<M> {
         }
     }
 
+    boolean isNative() {
+        return assignment.attempt().isNative();
+    }
+
     private void record(Read read) {
         if (hasEnded) {
             throw new IllegalStateException("the call for " + path() + " has ended; read the view within the call");

@@ -28,6 +28,15 @@ public record CallInput(JsonCodec codec, List<String> shared, Predicate<String> 
 
     /** Returns the input for a target, given the view in which each path is read. */
     public JsonObject of(Target<Message> target, Function<String, ConfigView> views) {
+        boolean isNative = target instanceof AssignedTarget<?> assigned && assigned.isNative();
+        return (isNative ? with(codec.nativeForm()) : this).write(target, views);
+    }
+
+    private CallInput with(JsonCodec other) {
+        return new CallInput(other, shared, isContainer, readsReferences);
+    }
+
+    private JsonObject write(Target<Message> target, Function<String, ConfigView> views) {
         WorkMemory.Tally memory = new WorkMemory.Tally();
         JsonObject input = new JsonObject();
         input.addProperty("path", target.path());
@@ -69,7 +78,8 @@ public record CallInput(JsonCodec codec, List<String> shared, Predicate<String> 
             return json(memory, view.getDeep(path));
         }
         JsonArray children = new JsonArray();
-        view.list(path, -1).forEach(child -> children.add(json(memory, child)));
+        CallInput items = with(codec.asFile(false));
+        view.list(path, -1).forEach(child -> children.add(items.json(memory, child)));
         return children;
     }
 

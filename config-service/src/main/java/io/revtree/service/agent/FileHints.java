@@ -1,0 +1,49 @@
+package io.revtree.service.agent;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.Message;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.proto.json.FileForm;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.reconciler.internal.agent.AgentCall;
+import io.revtree.service.text.Format;
+import io.revtree.service.text.Json;
+
+/** The members of a call that are only for an agent which writes a file. Agents have no schema, so the server compares the spellings. */
+public final class FileHints {
+    /** The wanted node as YAML, if it has integers as map keys, which JSON cannot express. */
+    public static final String YAML = "wanted_yaml";
+
+    /** Present if the schema describes hand-written files, and the wanted node is spelled otherwise. */
+    public static final String RESPELLED = "respelled";
+
+    private FileHints() {}
+
+    /** @param areKnown false for an agent of release 0.4, which would pass these members on to its program */
+    static void addTo(JsonObject input, AgentCall call, JsonCodec codec, boolean areKnown) {
+        Message wanted = call.wanted();
+        if (wanted == null
+                || !(call.isNative()
+                        || (areKnown
+                                && FileForm.hasPlainSpelling(
+                                        wanted.getDescriptorForType().getFile())))) {
+            return;
+        }
+        String yaml = new Json(codec.nativeForm()).pretty(wanted, Format.YAML);
+        if (yaml.equals(Json.yaml(input.get("wanted")))) {
+            return;
+        }
+        if (!areKnown) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    call.path()
+                            + " has integers as map keys, which this agent would write as texts; upgrade the agent to release 0.5");
+        }
+        if (call.isNative()) {
+            input.addProperty(YAML, yaml);
+        } else {
+            input.addProperty(RESPELLED, true);
+        }
+    }
+}
