@@ -3,11 +3,9 @@ package io.revtree.service;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
-import io.revtree.FoundNode;
 import io.revtree.LeafOrigin;
 import io.revtree.LogPage;
 import io.revtree.LogQuery;
-import io.revtree.NodeNotFoundException;
 import io.revtree.PageRequest;
 import io.revtree.Reference;
 import io.revtree.Schema;
@@ -16,8 +14,6 @@ import io.revtree.Violations;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
-import io.revtree.service.request.RequestException;
-import io.revtree.service.request.Search;
 import io.revtree.service.request.TextSearch;
 import io.revtree.service.value.NodeValues;
 import java.util.List;
@@ -30,13 +26,10 @@ import java.util.stream.Stream;
  * One commit of a tree, read by the schema that is stored with it. A depth is a number of levels of children, or -1 for all.
  * Streams read while they are consumed, and must be closed. Thread-safe.
  */
-public interface TreeState extends NodeReader {
+public interface TreeState extends NodeReader, NodeLookup {
 
     /** Returns the commit. */
     Commit commit();
-
-    /** Returns the schema. */
-    Schema schema();
 
     /**
      * Returns a schema that knows the secrets of this state. A root with a schema of its own gives each message that of its own
@@ -48,30 +41,6 @@ public interface TreeState extends NodeReader {
         Schema stored = schema();
         return ofMessage.secretFields().containsAll(stored.secretFields()) ? ofMessage : stored;
     }
-
-    /**
-     * Returns the place that a path has in the schema, whether or not there is a node.
-     *
-     * @throws NodeNotFoundException if the schema has no such place
-     */
-    TypedPath place(String path);
-
-    /**
-     * Returns the type of the nodes that a pattern matches.
-     *
-     * @throws RequestException if they have several
-     */
-    default Descriptor typeOf(String pattern) {
-        List<Descriptor> types = schema().typesOf(pattern);
-        if (types.size() != 1) {
-            throw RequestException.unfit(pattern + " matches nodes of " + types.size()
-                    + " types; give FIELD=VALUE, or a pattern for one type");
-        }
-        return types.get(0);
-    }
-
-    /** Returns whether there is a node at a path. */
-    boolean exists(String path);
 
     @Override
     default NestedValue get(String path, FieldPath field) {
@@ -92,21 +61,8 @@ public interface TreeState extends NodeReader {
     /** Returns the containers and single children that the schema gives a node. All are empty if the node is absent. */
     List<ChildSummary> children(String node);
 
-    /** Returns the number of children in a container. */
-    long count(String container);
-
-    /** Returns the keys of a container as paths have them. */
-    Stream<String> keys(String container);
-
     /** Returns one page of the keys of a container. */
     Page<String> keys(String container, PageRequest page);
-
-    /**
-     * Returns the nodes that a search finds, in the order of their paths.
-     *
-     * @throws RequestException if no type that the pattern can match has the fields, or can have the values
-     */
-    Stream<FoundNode> find(Search search);
 
     /**
      * Returns one part of a search for a text in keys and values. The work of a call is bounded.

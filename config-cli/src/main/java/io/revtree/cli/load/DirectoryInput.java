@@ -1,5 +1,8 @@
 package io.revtree.cli.load;
 
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.service.text.InputListener;
+import io.revtree.cli.infer.SchemaExtender;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -7,9 +10,7 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
@@ -20,7 +21,6 @@ import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.folder.DocumentFiles.ChildFile;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
-import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.Text;
@@ -40,35 +40,39 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Terminal terminal;
+private final InputListener listener;
 
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
 
-    DirectoryInput(Path directory, Terminal terminal) {
+    DirectoryInput(Path directory, Terminal terminal, InputListener listener) { this.listener = listener;
         this.directory = directory;
         this.terminal = terminal;
     }
 
     @Override
-    public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
+    public ExtendedSchema schema(SchemaExtender extender, String path) { return extender.directory(directory, path); }
 
-        TypedPath place = tree.head().place(path);
-        Schema schema = tree.head().schema();
+@Override
+public Outcome put(String path, ImportTarget tree) { maps.clear();
+
+        TypedPath place = tree.state().place(path);
+        Schema schema = tree.state().schema();
         PathDeclaration declared = PathDeclaration.of(schema, place.path());
         if (!place.isContainer() || declared.keyFields().isEmpty()) {
             throw notKeyed(place, declared);
         }
         List<Path> files = files();
-        if (files.size() > tree.head().editsMax()) {
+        if (files.size() > tree.state().editsMax()) {
             throw Write.tooManyEdits(files.size());
         }
         List<Edit> edits = new ArrayList<>();
-        DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
+        DocumentFiles reader = new DocumentFiles(listener);
         reader.readChildren(files, written -> {
             ChildFile file = written.asNode(place.type());
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
-            Message node = tree.service().codec().readWhole(text, place.type());
+            Message node = tree.codec().readWhole(text, place.type());
             if (!declared.keyOf(node, 0, path).equals(key)) {
                 throw new InvalidJsonException(
                         text.positionOf("$." + declared.keyFields().get(0)),
@@ -84,7 +88,7 @@ final class DirectoryInput implements ImportInput {
             edits.add(new Edit.Put(child.toString(), node, true));
         });
         reader.refuseErrors(directory.toString(), "nothing was committed");
-        return tree.head().write(new Write.Edits(edits, List.of(), base), options);
+        return tree.write(edits);
     }
 
     @Override

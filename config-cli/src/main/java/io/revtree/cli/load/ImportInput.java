@@ -1,22 +1,21 @@
 package io.revtree.cli.load;
 
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.FieldPath;
 import io.revtree.Violation;
-import io.revtree.cli.command.TreeConnection;
 import io.revtree.service.Outcome;
-import io.revtree.service.request.WriteOptions;
 import io.revtree.service.value.SourceLocation;
 import org.jspecify.annotations.Nullable;
 
 /** The input of an import, which becomes one commit. */
 interface ImportInput {
 
-    /**
-     * Writes the input to a path.
-     *
-     * @param base the commit that is edited; the write is merged with the commits since
-     */
-    Outcome put(String path, String base, TreeConnection tree, WriteOptions options);
+    /** Returns the schema that the input needs at a path. */
+ExtendedSchema schema(SchemaExtender extender, String path);
+
+/** Writes the input to a path. It can be called again, for another schema. */
+Outcome put(String path, ImportTarget tree);
 
     /** Returns where the input has the value of a violation of the last {@link #put}; null if it does not have the node. */
     @Nullable

@@ -1,14 +1,13 @@
 package io.revtree.cli.load;
 
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.service.text.InputListener;
+import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.FieldPath;
 import io.revtree.Violation;
-import io.revtree.cli.command.TreeConnection;
-import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.Outcome;
 import io.revtree.service.request.Edit;
-import io.revtree.service.request.Write;
-import io.revtree.service.request.WriteOptions;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.table.TableImport;
 import io.revtree.service.text.Text;
@@ -21,25 +20,24 @@ final class TableInput implements ImportInput {
 
     private final TableFile file;
     private final Terminal terminal;
+private final InputListener listener;
     private @Nullable TableImport table;
 
-    TableInput(TableFile file, Terminal terminal) {
+    TableInput(TableFile file, Terminal terminal, InputListener listener) { this.listener = listener;
         this.file = file;
         this.terminal = terminal;
     }
 
     @Override
-    public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
-        TableImport rows = new TableImport(file, tree.head(), path);
+    public ExtendedSchema schema(SchemaExtender extender, String path) { return extender.table(file, path); }
+
+@Override
+public Outcome put(String path, ImportTarget tree) {
+        TableImport rows = new TableImport(file, tree.state(), path);
         table = rows;
         rows.notes().forEach(this::note);
-        List<Edit> edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));
-        if (edits.isEmpty() && options.expect() == null && !options.isDryRun()) {
-            return Outcome.UNCHANGED;
-        }
-        // Servers refuse an empty list of edits. Merging the branch's own commit is an empty change too.
-        Write write = edits.isEmpty() ? new Write.Merge(base) : new Write.Edits(edits, List.of(), base);
-        Outcome outcome = tree.head().write(write, options);
+        List<Edit> edits = rows.edits(listener);
+        rows.warnings().forEach(this::note);Outcome outcome = tree.write(edits);
         if (outcome.isCommitted() || !outcome.changes().isEmpty()) {
             note(rows.summary());
         }

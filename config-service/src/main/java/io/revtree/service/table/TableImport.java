@@ -1,5 +1,6 @@
 package io.revtree.service.table;
 
+import java.util.TreeMap;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -10,7 +11,7 @@ import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.TextPosition;
-import io.revtree.service.TreeHead;
+import io.revtree.service.NodeLookup;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
@@ -43,7 +44,7 @@ public final class TableImport {
     private static final int NODES_PER_REQUEST = 100;
 
     private final String name;
-    private final TreeHead state;
+    private final NodeLookup state;
     private final Schema schema;
     private final InputFaults faults = new InputFaults();
     private final Descriptor type;
@@ -51,7 +52,8 @@ public final class TableImport {
     private final TableHeader header;
     private final @Nullable RowPaths paths;
     private final List<Edit> edits = new ArrayList<>();
-    private int added;
+    private final Map<Integer, String> warnings = new TreeMap<>();
+private int added;
     private int filled;
     private int overwritten;
 
@@ -61,7 +63,7 @@ public final class TableImport {
      * @param path the container of the rows, or any place above them if they have paths
      * @throws InputException if the file is not a table for that place
      */
-    public TableImport(TableFile file, TreeHead state, String path) {
+    public TableImport(TableFile file, NodeLookup state, String path) {
         this.name = file.name();
         this.state = state;
         this.schema = state.schema();
@@ -144,7 +146,10 @@ public final class TableImport {
         return edits;
     }
 
-    /** Returns the effect of the edits in words. */
+    /** Returns the doubts about the values of the {@link #edits}: the first of each column. */
+public List<String> warnings() { return List.copyOf(warnings.values()); }
+
+/** Returns the effect of the edits in words. */
     public String summary() {
         return Text.count(table.rows().size(), "row", "rows") + ": " + Text.count(added, "node", "nodes") + " added, "
                 + Text.count(overwritten, "value", "values") + " overwritten, " + filled + " newly set";
@@ -207,7 +212,8 @@ public final class TableImport {
         ConfigPath path = node.path();
         Row row = Objects.requireNonNull(named.rowOf(path));
         RowValues values = assign(row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present);
-        Message whole = values.node();
+        values.doubts().forEach((column, doubt) -> warnings.computeIfAbsent(column.index(), index -> name + ":" + row.number() + ":" + (index + 1) + ": " + column.heading() + " " + doubt));
+Message whole = values.node();
         try {
             named.checkKey(row, path, whole, present == null);
         } catch (ConfigException e) {
