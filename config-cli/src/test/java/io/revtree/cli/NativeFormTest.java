@@ -2,6 +2,8 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -112,7 +114,18 @@ class NativeFormTest {
         assertThat(compact("get /apps --depth 1 --native")).isEqualTo(own + ",'ports':[]}");
         assertThat(compact("export /apps/a --native")).isEqualTo(own + ",'ports':[]}");
         run("export --dir ./x --native").fails(2, "leave out --native");
-        run("find /apps/* --format csv --native").fails(2, "--native");
+        run("find --text a --native").fails(2, "--native");
+    }
+
+    @Test
+    void theExampleOfTheManualHolds() throws IOException {
+        load(APPS, "apps", "speed: 100");
+        String shown =
+                Files.readString(Path.of("../docs/reference/native-form.md")).split("```\n", 3)[1];
+
+        assertThat(Stream.of(shown.split("\\$ revtree ", -1)).skip(1).map(step -> step.split("\n", 2)))
+                .hasSize(2)
+                .allSatisfy(step -> assertThat(out(step[0])).isEqualTo(step[1]));
     }
 
     @Test

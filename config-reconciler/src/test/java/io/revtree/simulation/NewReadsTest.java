@@ -69,12 +69,11 @@ class NewReadsTest {
             assertThat(List.of("s0", "s1", "s2")).allMatch(name -> fleet.poll(0, name) == null);
 
             fleet.register(push -> push.nativeForm(false));
+            assertThat(tree.reconcilers().retryAll(StagedFleet.PUSH)).isPositive();
             Stream.of("s0", "s1", "s2", "s0", "s1", "s2")
                     .flatMap(name -> Stream.ofNullable(fleet.poll(0, name)))
                     .forEach(call -> fleet.report(0, call, 0));
-            assertThat(tree.reconcilers().status(StagedFleet.PUSH).hasArrived())
-                    .as("%s", tree.reconcilers().status(StagedFleet.PUSH))
-                    .isTrue();
+            assertThat(tree.reconcilers().status(StagedFleet.PUSH).hasArrived()).isTrue();
         });
     }
 

@@ -89,8 +89,8 @@ public final class FindCommand extends ReadCommand {
         if (isTable && (text != null || (format != null && !format.equalsIgnoreCase("csv")))) {
             throw usage("the only format is csv, for a PATTERN without --text");
         }
-        if (form.isGiven() && (isTable || text != null)) {
-            throw usage("--native is a form of JSON; leave it out for a table and for --text");
+        if (form.isGiven() && text != null) {
+            throw usage("--text prints no nodes; leave out --native");
         }
         if (text != null) {
             if (!arguments.isEmpty() || (pattern != null && pattern.contains("*"))) {
@@ -105,7 +105,7 @@ public final class FindCommand extends ReadCommand {
         }
         Search search = new Search(pattern, arguments, null);
         if (isTable) {
-            new TableExport(state, pattern, columns, () -> state.find(search))
+            new TableExport(state, pattern, columns, form.isGiven(), () -> state.find(search))
                     .write(
                             terminal().interactive()
                                     ? row -> out.line(Text.plain(row).stripTrailing())

@@ -34,17 +34,21 @@ public final class MapFile implements JsonSource {
     /** Returns the text of one node with fields at its top, which is the given text unless that is a map. */
     public static JsonSource asNode(JsonSource text, Descriptor type) {
         FieldDescriptor content = FileForm.content(type);
+        return content != null && parsed(text) instanceof JsonObject members && isMap(members, content)
+                ? new MapFile(text, content.getName(), members)
+                : text;
+    }
+
+    static JsonElement parsed(JsonSource text) {
         try {
-            return content != null && text.parse() instanceof JsonObject members && isMap(members, content)
-                    ? new MapFile(text, content.getName(), members)
-                    : text;
+            return text.parse();
         } catch (InvalidJsonException e) {
             throw e.unquoted(); // the text can have secrets
         }
     }
 
     /** Returns whether the names at the top of a text are those of entries. A node may also be written with its fields, as in a list. */
-    private static boolean isMap(JsonObject members, FieldDescriptor content) {
+    public static boolean isMap(JsonObject members, FieldDescriptor content) {
         Set<String> fields = new HashSet<>(Set.of("@unknown"));
         content.getContainingType()
                 .getFields()

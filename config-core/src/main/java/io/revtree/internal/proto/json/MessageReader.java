@@ -251,6 +251,9 @@ final class MessageReader {
 
     private Object value(FieldDescriptor field, JsonElement json, Message.Builder owner) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+            if (whole) {
+                NumberTexts.refuseLoss(field, json);
+            }
             return isNull(field, json) ? field.getEnumType().findValueByNumber(0) : Scalars.value(field, json);
         }
         Message.Builder within = owner.newBuilderForField(field);

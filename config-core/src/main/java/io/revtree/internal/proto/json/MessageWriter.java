@@ -67,12 +67,15 @@ final class MessageWriter {
             writeMembers(field, entries(field, items, unknown -> {}));
             return;
         }
-        JsonElement struct =
-                Objects.requireNonNull(WellKnownType.of(field.getMessageType())).json((Message) value);
-        struct.getAsJsonObject().asMap().forEach((name, member) -> {
+        plainJson((Message) value).getAsJsonObject().asMap().forEach((name, member) -> {
             out.name(name);
-            out.value(PlainNumbers.of(member));
+            out.value(member);
         });
+    }
+
+    private static JsonElement plainJson(Message known) {
+        return PlainNumbers.of(Objects.requireNonNull(WellKnownType.of(known.getDescriptorForType()))
+                .json(known));
     }
 
     void write(Message message) {
@@ -103,7 +106,7 @@ final class MessageWriter {
         Descriptor type = message.getDescriptorForType();
         WellKnownType<?> known = WellKnownType.of(type);
         if (known != null) {
-            out.value(form.isNative() ? PlainNumbers.of(known.json(message)) : known.json(message));
+            out.value(form.isNative() ? plainJson(message) : known.json(message));
         } else if (!isEmpty(message.getUnknownFields())) {
             out.value(OpaqueForm.of(message));
         } else if (JsonTypes.isAny(type)) {
@@ -206,7 +209,9 @@ final class MessageWriter {
     }
 
     private void writeValue(FieldDescriptor field, Object value) {
-        if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+        if (FreeJson.isTypeOf(field) && isPlain(field)) {
+            out.value(plainJson((Message) value));
+        } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
         } else if (value instanceof Long && hasPlainNumbers(field)) {
             out.value(new JsonPrimitive(Scalars.json(field, value).getAsBigInteger()));
