@@ -193,7 +193,7 @@ private @Nullable CarriedUpgrade upgrade;
                         id,
                         () -> rehearsal != null
                                 ? rehearsal
-                                : repository.sealer(upgrade == null ? base().commit().schema() : upgrade.schema(), sealing),
+                                : repository.sealer(schemaOn(base().commit()), sealing),
                         base.tree())
                 : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
         this.joined = outer != null;
@@ -491,7 +491,7 @@ checkSameEra(began, head);
             }
         }
         return new ConfigPreview(
-                repository.previewed(upgrade == null ? head.commit().schema() : upgrade.schema(), newest, next),
+                repository.previewed(schemaOn(head.commit()), newest, next),
                 ThreeWayMerge.inPathOrder(conflicts, edited));
     }
 
@@ -616,6 +616,8 @@ ConfigTransaction upgrading(TreeSchema newer, Runnable landed) {
   return this;
 }
 
+private BlobId schemaOn(CommitObject parent) { return upgrade == null ? parent.schema() : upgrade.schema(); }
+
 private Tree treeOf(BranchHead head) { return upgrade == null ? head.tree() : upgrade.treeOf(head); }
 
 private BranchUpdate updateTo(Tree next) { return upgrade == null ? new BranchUpdate.Change(next) : upgrade.with(next); }
@@ -681,8 +683,7 @@ private CommitInfo info() {
     }
 
     private SecretMerge merger(BranchHead head) {
-        return repository.merger(
-                head.commit().schema(), sealing.keys(), branch.head().commit());
+        return repository.merger(schemaOn(head.commit()), sealing.keys(), branch.head().commit());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {

@@ -8,15 +8,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Transactions that store a newer schema with their edits, beside other writers. */
 class CarriedUpgradeTest extends MigratedTrees {
 
-    private ConfigTransaction adding(String field, String node) {
-        ConfigTransaction edit = Bridge.CORE.beginUpgrade(root, "main", schema("Dev: string " + field + " = 20"));
-        edit.setField(node, field, "new");
-        return edit;
-    }
+private ConfigTransaction adding(String field, String id) {
+Schema newer = schema("Dev: string " + field + " = 20");
+ConfigTransaction edit = Bridge.CORE.beginUpgrade(root, "main", newer);
+edit.put("/devs/" + id, dev(newer, "{id: " + id + ", " + field + ": new}"));
+return edit; }
 
     @Test
     void theEditsMergeWithLaterCommitsAndCountAsChanges() {
-        try (ConfigTransaction edit = adding("team", "/devs/c")) {
+        try (ConfigTransaction edit = adding("team", "c")) {
             root.setField("/devs/c", "note", "meanwhile");
             edit.commit();
         }
@@ -27,7 +27,7 @@ class CarriedUpgradeTest extends MigratedTrees {
 
     @Test
     void theSecondOfTwoDoesNotRenameTheFieldOfTheFirst() {
-        try (ConfigTransaction first = adding("team", "/devs/c"); ConfigTransaction second = adding("rack", "/devs/b")) {
+        try (ConfigTransaction first = adding("team", "c"); ConfigTransaction second = adding("rack", "b")) {
             first.commit();
 
             assertThatThrownBy(second::preview).isInstanceOf(SchemaMismatchException.class);
@@ -38,7 +38,7 @@ class CarriedUpgradeTest extends MigratedTrees {
 
     @Test
     void aConflictLeavesTheSchemaAsItWas() {
-        try (ConfigTransaction edit = adding("team", "/devs/c")) {
+        try (ConfigTransaction edit = adding("team", "c")) {
             root.remove("/devs/c");
 
             assertThatThrownBy(edit::commit).isInstanceOf(MergeConflictException.class);

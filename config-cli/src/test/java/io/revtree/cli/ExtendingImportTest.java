@@ -103,13 +103,13 @@ class ExtendingImportTest {
         assertThat(refusal(shell, "import", input, path)).contains("import --extend");
         String before = done(shell, "export").out();
         Result preview = done(shell, "import", input, path, "--extend", "--dry-run");
-        assertThat(preview.out()).contains("+ field config.", node, value);
+        assertThat(preview.out()).containsPattern("[+] (field|children) config").contains(node, value);
 
         done(shell, "import", input, path, "--extend", "--expect", preview.changeId());
 
         assertThat(value(shell, node, field)).isEqualTo(value);
         assertThat(done(shell, "export", "--at", "main~1").out()).isEqualTo(before);
-        assertThat(done(shell, "show", "main").out()).contains("+ field config.", value);
+        assertThat(done(shell, "show", "main").out()).containsPattern("[+] (field|children) config").contains(value);
         assertThat(done(shell, "import", input, path, "--extend").out()).isEmpty();
     }
 
@@ -134,7 +134,7 @@ class ExtendingImportTest {
         done(local, "import", directory("a", "role: spine"), "/d", "--extend");
         done(local, "import", directory("c", "rack: r7"), "/d", "--extend", "--branch", "side");
 
-        assertThat(refusal(local, "merge", "side")).contains("role", "rack");
+        assertThat(refusal(local, "merge", "side")).contains("one number", "rack");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.revtree.cli;
 
+import java.io.IOException;
+import io.revtree.server.Role;
 import com.google.gson.JsonParser;
 import org.junit.jupiter.params.ParameterizedTest;
 import io.revtree.Keyring;
@@ -179,4 +181,30 @@ class WideningMigrationTest {
 
         assertHolds("/d/b", value);
     }
+
+@Test
+void aProposedWideningAndAProposedExtensionLand() throws IOException {
+ load("Login", "{host: h, pw: one}");
+ try (ServedStore served = new ServedStore(revtree, revtree.file("access.yaml", "{rules: [], protect: [{branch: main, paths: ['/d/a']}]}"))) {
+  CommandLineRun reviewer = served.shell("ben", Role.ADMIN);
+  revtree = served.shell("anna", Role.ADMIN);
+  done("migrate", "--schema", schema("Value!"), "--propose");
+  done("add", "/d", "id=b", "x.pw=two");
+  land("1", reviewer);
+  assertThat(done("export", "--reveal")).contains("\"one\"", "\"two\"");
+
+  String file = revtree.file("a.yaml", "{id: a, role: spine, token: three}").toString();
+  assertThat(refusal("import", file, "/d/a", "--extend")).contains("--propose");
+  done("import", file, "/d/a", "--extend", "--propose");
+  land("2", reviewer);
+  assertThat(done("export")).contains("spine").doesNotContain("three");
+ }
+}
+
+private void land(String proposal, CommandLineRun reviewer) {
+ String change = reviewer.run("proposals", proposal).out().replaceFirst("(?s).*\nchange (\\w+).*", "$1");
+ CommandLineRun.Result approval = reviewer.run("approve", proposal, "--expect", change);
+ assertThat(approval.code()).as(approval.err()).isZero();
+ done("land", proposal);
+}
 }
