@@ -88,14 +88,14 @@ class InferExtendTest {
  }
 
  @Test void tablesGetColumnsAndNewContainersAndTheFirstOptionsCanBeRepeated() {
-   file("t.csv", "Device,Port,Zip,Speed,Note\na,1,1234,10,x\n");
+   file("t.csv", "Device,Port,Zip,Speed,Note,Up,Km\na,1,1234,10,x,true,0.5\n");
    file("in/a.yaml", "{things: {a: 1}, users: [{login: a}]}");
    String arguments = "t.csv in --key /t=device,port --map-at '/in/* things' --key '/in/* users=login'";
    assertThat(shell.adopt(arguments).err()).contains("rows are sorted", "/t=device,port");
-   file("t.csv", "device,port,zip,speed,note,Serial number\nb,1,01234,,7,s\n");
+   file("t.csv", "device,port,zip,speed,note,Serial number,Up,Km\nb,1,01234,,7,s,yes,\"1,5\"\n");
    file("devices/x.yaml", "mtu: 1");
 
-   assertThat(shell.extend("devices " + arguments).out()).contains("string zip = 3", "int32 speed = 4", "string note = 5", "string serial_number = 6", "Device devices = 3");
+   assertThat(shell.extend("devices " + arguments).out()).contains("string zip = 3", "int32 speed = 4", "string note = 5", "bool up", "double km", "string serial_number = 8", "Device devices = 3");
    shell.attempt("revtree infer --extend t.csv --key /t=device").fails(1, "cannot change");
    file("t.csv", "c,x,hunter2\nd,y,z\n");
    shell.attempt("revtree infer --extend t.csv").fails(1, "has no heading");
@@ -118,12 +118,14 @@ class InferExtendTest {
    shell.run("revtree migrate --schema net.proto");
    file("top.yaml", "sites: [{id: s, city: Faro}]");
    shell.extend("top.yaml --at-path /");
-   file("in/a.yaml", "{asn: 1, maxBytes: '5', version: 2, role: x, ports: [{speed: 4000000000, site: {x: 1}}]}");
+   file("in/a.yaml", "{asn: 1, maxBytes: '5', version: 2, pin: 1234, role: x, ports: [{speed: 4000000000, site: {x: 1}}]}");
    file("in/b.yaml", "{asn: 2, version: null, ports: []}");
 
    assertThat(shell.extend("in --at-path /sites/s/hosts").err()).contains("extended.desc").doesNotContain("migrate");
-   assertThat(shell.run("revtree schema --all").out()).contains("(revtree.unique) = true", "role_2 = 10", "optional Site site = 6", "reserved 7 to 9").doesNotContain("(revtree.plain_spelling)");
-   file("in/b.yaml", "asn: none");
+   assertThat(shell.run("revtree schema --all").out()).contains("(revtree.unique) = true", "string pin = 10", "role_2 = 11", "optional Site site = 6", "reserved 7 to 9").doesNotContain("(revtree.plain_spelling)");
+   file("t.csv", "_path,speed\n/sites/s/hosts/a,1\n");
+shell.attempt("revtree infer --extend t.csv --at-path /sites").fails(1, "several types");
+file("in/b.yaml", "asn: none");
    shell.attempt("revtree infer --extend in --at-path /sites/s/hosts").fails(1, "would lose its rules");
    shell.attempt("revtree infer --extend in --at-path /sites/s/city").fails(1, "cannot be a new child field");
    shell.attempt("revtree infer --extend in --at-path /racks/r/hosts").fails(1, "only the end of a path");

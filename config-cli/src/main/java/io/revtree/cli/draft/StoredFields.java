@@ -83,13 +83,7 @@ public final class StoredFields {
                 || (type != null && type.getOptions().getUnknownFields().hasField(VALUE_RULES));
     }
 
-    public static boolean hasPlainSpelling(FileDescriptor file) {
-        return file.getOptions()
-                .getUnknownFields()
-                .getField(Options.PLAIN_SPELLING_FIELD_NUMBER)
-                .getVarintList()
-                .contains(1L);
-    }
+
 
     /** Returns the {@linkplain InferredNames#folded folded} names that a new field of a message cannot have. */
     public static Set<String> takenNames(Descriptor type) {

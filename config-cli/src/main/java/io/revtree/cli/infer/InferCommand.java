@@ -83,6 +83,8 @@ public final class InferCommand extends ServiceCommand {
         ExtendedSchema schema = new SchemaExtender(
                         isExtension ? stored() : SchemaExtender.emptySchema(), guesses, terminal())
                 .sources(sources, path, encoding, skipped);
+if (isExtension) { Schema unused = schema.schema(); // refuses a mark on a field that cannot be sealed
+}
         if (!isExtension) {
             out.line("// Inferred by revtree infer. Check the types, keys and secrets before the first import.");
 out.line(InferenceStamp.of(schema.text()));

@@ -16,7 +16,7 @@ enum InferenceNote {
     NEW_FIELD("new fields"),
     OTHER_FORM("names that the native form does not have as the files do"),
     NOT_PLAIN(
-            "files of the schema without option (revtree.plain_spelling), whose new fields may come out in another spelling"),
+            "files of the schema without option (revtree.plain_spelling), whose new fields may come out in another spelling, and refuse yes, no and numbers within secrets"),
     MIXED("mixed types, nulls, empty and nested collections, which stay free JSON, whose names lose their order"),
     UNKNOWN("places with nothing but nulls and empty collections, which stay free JSON"),
     DROPPED("nulls and empty collections that an export leaves out"),

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.InferredType.Cardinality;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -74,7 +75,7 @@ final class SchemaGrowth {
     /** Returns the stored files with all that some children need. */
     FileDescriptorSet filesFor(List<InferredChild> children) {
         FileDescriptor file = stored.root().getFile();
-        if (isInferred() && !StoredFields.hasPlainSpelling(file)) {
+        if (isInferred() && !FileForm.hasPlainSpelling(file)) {
             draft.spellPlainly(file);
         }
         children.forEach(this::compareChild);
@@ -90,7 +91,7 @@ final class SchemaGrowth {
     }
 
     private boolean isPlain(FileDescriptor file) {
-        return StoredFields.hasPlainSpelling(file)
+        return FileForm.hasPlainSpelling(file)
                 || (isInferred() && file.equals(stored.root().getFile()));
     }
 
@@ -240,7 +241,7 @@ final class SchemaGrowth {
     /** Adds the new fields. Only those of one file share new messages, so that no file needs another import. */
     private void addFields() {
         additions.keySet().stream().map(Descriptor::getFile).distinct().forEach(file -> {
-            SchemaInference inference = new SchemaInference(guesses, notes);
+            SchemaInference inference = new SchemaInference(guesses, isPlain(file), notes);
             Map<Descriptor, List<InferredField>> fields = new LinkedHashMap<>();
             additions.keySet().stream()
                     .filter(type -> type.getFile().equals(file))
@@ -306,7 +307,10 @@ final class SchemaGrowth {
                     place.path() + " needs the type " + type.text() + ", with which " + field.getFullName()
                             + " would lose its rules; correct the input, or change the field in the schema and run revtree migrate");
         }
-        draft.widen(field, type);
+        if (!isPlain(field.getFile()) && type.isFree() && InferredType.of(field).equals(type.as(Cardinality.LIST))) {
+ throw new CommandFault(place.path() + " is not always a list, and a migration would unwrap the stored ones; correct the input, or give " + field.getFile().getName() + " the option (revtree.plain_spelling)");
+}
+draft.widen(field, type);
         notes.accept(
                 InferenceNote.MIGRATION,
                 place.path() + ": " + field.getFullName() + " from "

@@ -50,10 +50,14 @@ final class SchemaInference {
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
     private final GuessOptions guesses;
 
+/** Whether the file has plain spelling, without which only texts can be sealed. */
+private final boolean isPlain;
+
+
     /** The properties that places must have in common to share a message. */
     private record Signature(Set<InferredField> fields, String noun) {}
 
-    SchemaInference(GuessOptions guesses, BiConsumer<InferenceNote, String> notes) {
+    SchemaInference(GuessOptions guesses, boolean isPlain, BiConsumer<InferenceNote, String> notes) { this.isPlain = isPlain;
         this.guesses = guesses;
         this.notes = notes;
     }
@@ -100,10 +104,8 @@ final class SchemaInference {
         shape.members.forEach((name, member) -> {
             DataPlace place = places.apply(name);
             guesses.overruleSecret(member, place);
-            if (shape.has(ValueTrait.COLUMNS)
-                    && member.has(ValueTrait.SECRET)
-                    && member.traits.remove(ValueTrait.NUMBER)) {
-                member.traits.add(ValueTrait.TEXT); // a cell has no type to keep
+            if ((!isPlain || shape.has(ValueTrait.COLUMNS)) && member.has(ValueTrait.SECRET) && member.isOnly(ValueTrait.NUMBER)) {
+member.traits.add(ValueTrait.AMBIGUOUS); // makes it a text
             }
             InferredType type = key.contains(name) && member.isOnly(ValueTrait.TEXT)
                     ? InferredType.of("string").as(Cardinality.ALWAYS)
