@@ -117,7 +117,7 @@ class WideningMigrationTest {
         String printed = done("migrate", "--schema", schema(to), "--key-file", key);
 
         assertHolds("/d/a", value);
-        assertThat(printed + done("export")).doesNotContain("hunter2", "918273645");
+        assertThat(printed + done("export")).doesNotContain("hunter2", "918273645", "is now called", "may weaken");
         done("show", "main");
         done("verify");
     }

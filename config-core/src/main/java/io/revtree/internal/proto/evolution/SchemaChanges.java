@@ -47,7 +47,9 @@ public final class SchemaChanges extends SchemaWalk {
     /** The declarations of the older version whose rules are in force. */
     private final Set<GenericDescriptor> ruled;
 
-    private SchemaChanges(TreeSchema older, TreeSchema newer) {
+    private final boolean isAcrossRewrite;
+
+private SchemaChanges(TreeSchema older, TreeSchema newer) { isAcrossRewrite = older.migrations().era() != newer.migrations().era();
         before = SchemaFiles.messages(older.files());
         after = SchemaFiles.messages(newer.files());
         ruled = older.hasRules() ? older.options.rules().places(older.types).collect(Collectors.toSet()) : Set.of();
@@ -206,7 +208,8 @@ public final class SchemaChanges extends SchemaWalk {
             renamings.add(now.getName() + " for " + was.getFullName());
             add("~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
         }
-        if (!shape(was, before).equals(shape(now, after))) {
+        boolean isThroughJson = isAcrossRewrite && new FieldPairing.Link(List.of(was), List.of(now)).isThroughJson();
+if (isThroughJson || !shape(was, before).equals(shape(now, after))) {
             // A rule does not hold for an optional field that is unset, nor for a field that is not stored.
             boolean weakens = ruled.contains(was);
             lines.add(new SchemaChange(
@@ -215,9 +218,7 @@ public final class SchemaChanges extends SchemaWalk {
         FieldDescriptorProto declared = proto(was, before);
         FieldDescriptorProto declaredNow = proto(now, after);
         if (declared != null && declaredNow != null) {
-            options.compareFields("field %s = %s".formatted(now.getFullName(), now.getNumber()), declared, declaredNow);
-        }
-        return true;
+            options.compareFields("field %s = %s".formatted(now.getFullName(), now.getNumber()), declared, declaredNow); } return !isThroughJson;
     }
 
     @Override

@@ -111,7 +111,10 @@ public final class SchemaEvolution {
         schema.options
                 .only(OwnerOption.SECRET)
                 .lostIn(schema.types, other.types)
-                .forEach(mark -> changes.add(new SchemaChange("- " + mark, true)));
+                .stream()
+// A message keeps its marks when a migration gives its values to free JSON.
+.filter(mark -> schema.migrations().era() == other.migrations().era() || !other.secretFields().contains(mark.substring(mark.lastIndexOf(' ') + 1)))
+.forEach(mark -> changes.add(new SchemaChange("- " + mark, true)));
         other.migrations().beyond(schema.migrations()).stream()
                 .flatMap(migration -> Stream.ofNullable(migration.rewrite()))
                 .flatMap(Steps::lines)

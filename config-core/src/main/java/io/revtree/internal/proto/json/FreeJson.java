@@ -15,6 +15,6 @@ public final class FreeJson {
 
     /** Returns whether the file of a field has the option {@code revtree.plain_spelling}. */
     public static boolean hasPlainSpelling(FieldDescriptor field) {
-        return Scalars.hasPlainSpelling(field);
+        return FileForm.hasPlainSpelling(field.getFile());
     }
 }
