@@ -1,7 +1,9 @@
 package io.revtree.cli.load;
 
+import io.revtree.cli.terminal.ProgressPrinter;
+import io.revtree.internal.proto.json.JsonCodec;
+import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.cli.infer.ExtendedSchema;
-import io.revtree.service.text.InputListener;
 import io.revtree.cli.infer.SchemaExtender;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -40,12 +42,14 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Terminal terminal;
-private final InputListener listener;
+
 
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
 
-    DirectoryInput(Path directory, Terminal terminal, InputListener listener) { this.listener = listener;
+private boolean lacksFields;
+
+    DirectoryInput(Path directory, Terminal terminal) {
         this.directory = directory;
         this.terminal = terminal;
     }
@@ -67,12 +71,12 @@ public Outcome put(String path, ImportTarget tree) { maps.clear();
             throw Write.tooManyEdits(files.size());
         }
         List<Edit> edits = new ArrayList<>();
-        DocumentFiles reader = new DocumentFiles(listener);
+        DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
         reader.readChildren(files, written -> {
             ChildFile file = written.asNode(place.type());
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
-            Message node = tree.codec().readWhole(text, place.type());
+            Message node = read(text, place.type(), tree.codec());
             if (!declared.keyOf(node, 0, path).equals(key)) {
                 throw new InvalidJsonException(
                         text.positionOf("$." + declared.keyFields().get(0)),
@@ -87,7 +91,7 @@ public Outcome put(String path, ImportTarget tree) { maps.clear();
             }
             edits.add(new Edit.Put(child.toString(), node, true));
         });
-        reader.refuseErrors(directory.toString(), "nothing was committed");
+        reader.refuseErrors(directory.toString(), "nothing was committed" + (lacksFields ? "; " + EXTEND_ADVICE : ""));
         return tree.write(edits);
     }
 
@@ -106,7 +110,10 @@ public Outcome put(String path, ImportTarget tree) { maps.clear();
         }
     }
 
-    private List<Path> files() {
+    private Message read(JsonSource text, Descriptor type, JsonCodec codec) {
+try { return codec.readWhole(text, type); } catch (InvalidJsonException e) { lacksFields |= e.lacksField(); throw e; } }
+
+private List<Path> files() {
         List<Path> files = new ArrayList<>();
         List<Path> others = new ArrayList<>();
         DocumentFiles.entries(directory)

@@ -1,9 +1,14 @@
 package io.revtree.cli.load;
 
+import io.revtree.NodeNotFoundException;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.TypedPath;
+import io.revtree.SecretException;
+import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.service.text.InputException;
 import io.revtree.Schema;
 import io.revtree.cli.infer.UnmarkedSecrets;
 import picocli.CommandLine.Mixin;
-import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.service.request.WriteOptions;
 import java.util.stream.Stream;
 import java.util.concurrent.CompletableFuture;
@@ -101,7 +106,7 @@ private static final int TRIES_MAX = 16;
     @Mixin
 private ExtendOptions extension = new ExtendOptions();
 
-private final MissingFields missing = new MissingFields();
+
 private @Nullable ImportInput input;
 private List<String> secretWarnings = List.of();
 
@@ -115,11 +120,17 @@ private List<String> secretWarnings = List.of();
 ImportInput given = read();
         input = given;
         try (TreeConnection tree = open()) {
-            commit(tree, out, () -> extension.isGiven() ? extend(given, place, tree) : missing.explaining(() -> put(given, place, asStored(tree, tree.head())))); } }
+            commit(tree, out, () -> extension.isGiven() ? extend(given, place, tree) : putAsStored(given, place, tree)); } }
 
 private WriteOptions options() { return options(typed(), Choices.NONE, false); }
 
 private ImportTarget asStored(TreeConnection tree, TreeHead head) { return ImportTarget.of(head, head.commit().id().toString(), tree.service().codec(), options()); }
+
+private Outcome putAsStored(ImportInput given, String place, TreeConnection tree) {
+try { TypedPath unused = tree.head().place(place); }
+catch (NodeNotFoundException e) { throw new NodeNotFoundException(place, RequestException.problemIn(String.valueOf(e.getMessage()), e.path()) + " (" + ImportInput.EXTEND_ADVICE + ")"); }
+try { return put(given, place, asStored(tree, tree.head())); }
+catch (InputException e) { throw e.getCause() instanceof InvalidJsonException fault && fault.lacksField() ? new InputException(e.getMessage() + " (" + ImportInput.EXTEND_ADVICE + ")", e) : e; } }
 
 private Outcome extend(ImportInput given, String place, TreeConnection tree) {
   TreeHead head = tree.head();
@@ -160,8 +171,8 @@ private Outcome put(ImportInput given, String place, ImportTarget target) {
       Outcome outcome = target.write(edits);
       secretWarnings = unmarked.exceptionally(fault -> List.of("the input could not be searched for unmarked secrets")).join();
       return outcome;
-    } catch (ConfigException e) {
-      UnsealableValues.explain(e, edits, schema, given, terminal());
+    } catch (SecretException e) {
+      UnsealableValues.refuseAny( edits, schema, given, terminal());
       throw e;
     }
   }));
@@ -173,7 +184,7 @@ private Outcome put(ImportInput given, String place, ImportTarget target) {
                 throw usage(
                         "the files of a directory are read by their endings; leave out --format, --encoding and --skip");
             }
-            return new DirectoryInput(Path.of(file), terminal(), missing.watching(ProgressPrinter.ofFolders(terminal())));
+            return new DirectoryInput(Path.of(file), terminal());
         }
         String name = file.equals("-") ? "stdin" : file;
         if (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv")) {
@@ -183,7 +194,7 @@ private Outcome put(ImportInput given, String place, ImportTarget target) {
                             ByteString.copyFrom(TextInput.bytes(file, terminal().in())),
                             charset(),
                             skipped),
-                    terminal(), missing.watching(ProgressPrinter.of(terminal(), "row", "rows")));
+                    terminal());
         }
         if (encoding != null || !skipped.isEmpty()) {
             throw usage("--encoding and --skip are only for tables");

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The input of an import, which becomes one commit. */
 interface ImportInput {
 
+/** The way on for an input with fields that the schema lacks. */
+String EXTEND_ADVICE = "revtree import --extend adds new fields to the schema";
+
     /** Returns the schema that the input needs at a path. */
 ExtendedSchema schema(SchemaExtender extender, String path);
 

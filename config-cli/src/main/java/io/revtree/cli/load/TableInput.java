@@ -1,7 +1,7 @@
 package io.revtree.cli.load;
 
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.infer.ExtendedSchema;
-import io.revtree.service.text.InputListener;
 import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.FieldPath;
 import io.revtree.Violation;
@@ -20,10 +20,10 @@ final class TableInput implements ImportInput {
 
     private final TableFile file;
     private final Terminal terminal;
-private final InputListener listener;
+
     private @Nullable TableImport table;
 
-    TableInput(TableFile file, Terminal terminal, InputListener listener) { this.listener = listener;
+    TableInput(TableFile file, Terminal terminal) {
         this.file = file;
         this.terminal = terminal;
     }
@@ -36,7 +36,7 @@ public Outcome put(String path, ImportTarget tree) {
         TableImport rows = new TableImport(file, tree.state(), path);
         table = rows;
         rows.notes().forEach(this::note);
-        List<Edit> edits = rows.edits(listener);
+        List<Edit> edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));
         rows.warnings().forEach(this::note);Outcome outcome = tree.write(edits);
         if (outcome.isCommitted() || !outcome.changes().isEmpty()) {
             note(rows.summary());

@@ -1,12 +1,12 @@
 package io.revtree.cli.load;
 
+import io.revtree.cli.draft.StoredFields;
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.FieldPath;
 import io.revtree.internal.bridge.PathDeclaration;
-import io.revtree.ConfigException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.Schema;
 import io.revtree.service.text.InputFaults;
@@ -26,9 +26,9 @@ final class UnsealableValues {
 
     private UnsealableValues(Schema schema, ImportInput input) { this.schema = schema; this.input = input; }
 
-    /** Lists all such values with their lines and throws, if a refusal is for one of them. */
-    static void explain(ConfigException refusal, List<Edit> edits, Schema schema, ImportInput input, Terminal terminal) {
-        if (String.valueOf(refusal.getMessage()).contains(PROBLEM)) {
+    /** Lists all such values with their lines and throws, if the schema cannot seal them. */
+    static void refuseAny( List<Edit> edits, Schema schema, ImportInput input, Terminal terminal) {
+        if (!StoredFields.hasPlainSpelling(schema.root().getFile())) {
             UnsealableValues search = new UnsealableValues(schema, input);
             edits.forEach(search::edit);
             search.faults.refuse("the input", ProgressPrinter.ofFolders(terminal), "; nothing was committed. Write these values as texts in quotes,"

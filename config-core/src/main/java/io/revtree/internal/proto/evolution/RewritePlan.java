@@ -268,7 +268,7 @@ final class RewritePlan {
         Predicate<FieldDescriptor> after = SecretComparison.canHoldSecrets(result);
         pairing.allLinks()
                 .filter(link -> older.secretFields().contains(link.source().getFullName())
-                        != result.secretFields().contains(link.target().getFullName())) .filter(link -> !link.keepsNumber() || older.secretFields().contains(link.source().getFullName()))
+                        != result.secretFields().contains(link.target().getFullName())) .filter(link -> !link.keepsNumber() || older.secretFields().contains(link.target().getFullName()) || older.secretFields().contains(link.source().getFullName()))
                 .forEach(link -> problems.add("only one of " + link.source().getFullName() + " and its new field "
                         + link.target().getFullName()
                         + " is a secret, and a migration never seals a moved value, and unseals none; mark them alike first,"

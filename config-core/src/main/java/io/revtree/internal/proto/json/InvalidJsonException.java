@@ -15,6 +15,7 @@ public final class InvalidJsonException extends ConfigException {
     private final int column;
     private final String place;
     private final String problem;
+private boolean lacksField;
 
     /** This fault without any part of the text; null if it has none. */
     private final @Nullable InvalidJsonException unquoted;
@@ -76,7 +77,7 @@ public final class InvalidJsonException extends ConfigException {
     static InvalidJsonException of(UnfitJsonException fault, TextPosition position, String type) {
         InvalidJsonException unquoted = unfit(position, fault.unquotedPlace(), type, fault.unquoted(), null);
         InvalidJsonException whole = unfit(position, fault.place(), type, String.valueOf(fault.getMessage()), unquoted);
-        whole.initCause(fault);
+        whole.initCause(fault); whole.lacksField = fault.lacksField(); unquoted.lacksField = fault.lacksField();
         return whole;
     }
 
@@ -129,4 +130,11 @@ public final class InvalidJsonException extends ConfigException {
     public String problem() {
         return problem;
     }
+
+/**
+ * Returns whether the text has a member for which its type has no field.
+ *
+ * @return true if a newer schema could accept the member
+ */
+public boolean lacksField() { return lacksField; }
 }

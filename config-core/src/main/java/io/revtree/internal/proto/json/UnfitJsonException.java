@@ -26,7 +26,8 @@ final class UnfitJsonException extends RuntimeException {
     /** The fields that lead to the value, from the innermost one. */
     private final transient List<FieldDescriptor> fields = new ArrayList<>();
 
-    private String place = "";
+    private boolean lacksField;
+private String place = "";
     private String unquotedPlace = "";
 
     /** Creates the exception with a message that begins with the value: {@code "yesterday" is not a time}. */
@@ -73,7 +74,12 @@ final class UnfitJsonException extends RuntimeException {
         return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
     }
 
-    /** Adds the member of an object that has the value. */
+    /** Notes that the type has no field for a member. */
+UnfitJsonException lackingField() { lacksField = true; return this; }
+
+boolean lacksField() { return lacksField; }
+
+/** Adds the member of an object that has the value. */
     UnfitJsonException in(String member) {
         unquotedPlace = "." + member + unquotedPlace;
         return inStray(member);
