@@ -164,13 +164,14 @@ class ExtendingImportTest {
     }
 
     @Test
-    void withoutPlainSpellingEachSuchNumberIsNamedByFileAndLine() {
+    void withoutPlainSpellingEachSuchNumberIsNamedByFileAndLine() throws IOException {
         Path files = directory("a", "config:\n  password: x\n  pin: 918273645\n  on: [false]\n");
         local.file("a/d/b.yaml", "config: 7");
         String proto = inferred(files).replaceFirst("option .*plain_spelling.*", "");
         done(local, "init", "--schema", local.file("s.proto", proto), "--root", "config.Root", "--seal-with", key);
 
         assertThat(refusal(local, "import", files, "/d")).contains("a.yaml:3:", "a.yaml:4:", "b.yaml:1:", "3 errors").doesNotContain("918273645");
+try (ServedStore served = serve()) { assertThat(refusal(served.shell("walt", Role.WRITE), "import", files, "/d")).contains("a.yaml:3:", "3 errors"); }
     }
 
     @ParameterizedTest

@@ -171,8 +171,9 @@ private Outcome put(ImportInput given, String place, ImportTarget target) {
       Outcome outcome = target.write(edits);
       secretWarnings = unmarked.exceptionally(fault -> List.of("the input could not be searched for unmarked secrets")).join();
       return outcome;
-    } catch (SecretException e) {
-      UnsealableValues.refuseAny( edits, schema, given, terminal());
+    } catch (ConfigException e) {
+// A server reports such a refusal as one of unfit input.
+if (e instanceof SecretException || (e instanceof RequestException refusal && refusal.reason() == RequestException.Reason.UNFIT)) { UnsealableValues.refuseAny(edits, schema, given, terminal()); }
       throw e;
     }
   }));
