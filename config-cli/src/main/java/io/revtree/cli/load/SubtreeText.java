@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import io.revtree.service.value.SingleFile;
 import io.revtree.cli.infer.ExtendedSchema;
 import io.revtree.cli.infer.SchemaExtender;
 import com.google.gson.JsonArray;
@@ -20,7 +21,6 @@ import io.revtree.service.request.Edit;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Json;
-import io.revtree.service.value.MapFile;
 import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
@@ -64,7 +64,7 @@ public Outcome put(String path, ImportTarget tree) {
         replaced = place.path();
         
         try {
-            text = place.isContainer() ? written : MapFile.asNode(written, place.type());
+            text = place.isContainer() ? written : SingleFile.asNode(written, tree.state().schema(), place.path());
             SourceMap.Source source =
                     new SourceMap.Source(name, text, tree.state().schema());
             if (place.isContainer()) {

@@ -1,6 +1,6 @@
 package io.revtree.cli.load;
 
-import io.revtree.cli.draft.StoredFields;
+import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.service.value.SourceLocation;
@@ -28,7 +28,7 @@ final class UnsealableValues {
 
     /** Lists all such values with their lines and throws, if the schema cannot seal them. */
     static void refuseAny( List<Edit> edits, Schema schema, ImportInput input, Terminal terminal) {
-        if (!StoredFields.hasPlainSpelling(schema.root().getFile())) {
+        if (!FileForm.hasPlainSpelling(schema.root().getFile())) {
             UnsealableValues search = new UnsealableValues(schema, input);
             edits.forEach(search::edit);
             search.faults.refuse("the input", ProgressPrinter.ofFolders(terminal), "; nothing was committed. Write these values as texts in quotes,"
