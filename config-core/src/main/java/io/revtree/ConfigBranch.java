@@ -400,9 +400,11 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /** Begins a transaction whose edits have the types of a newer schema, and whose commit stores that. */
-final ConfigTransaction beginUpgrade(String base, TreeSchema newer) { return begin(base).upgrading(newer, () -> parts.schemaChanged(name())); }
+    final ConfigTransaction beginUpgrade(String base, TreeSchema newer) {
+        return begin(base).upgrading(newer, () -> parts.schemaChanged(name()));
+    }
 
-/** Prepares an upgrade to any newer schema, as a server needs it. */
+    /** Prepares an upgrade to any newer schema, as a server needs it. */
     final PreparedCommit prepareUpgrade(TreeSchema newer, String message) {
         checkOpen();
         return writer.schemaUpgrade(newer, message, () -> parts.schemaChanged(name()));

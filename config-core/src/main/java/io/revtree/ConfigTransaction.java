@@ -1,7 +1,5 @@
 package io.revtree;
 
-import io.revtree.internal.commit.write.CarriedUpgrade;
-import io.revtree.internal.proto.schema.TreeSchema;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.check.gate.Candidate;
@@ -21,8 +19,10 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.RestoreEdit;
+import io.revtree.internal.commit.write.CarriedUpgrade;
 import io.revtree.internal.commit.write.TransactionConditions;
 import io.revtree.internal.commit.write.TransactionMoves;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.node.FieldFilter;
@@ -111,8 +111,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     private final EditSummary summary = new EditSummary();
 
-/** The newer schema that is committed with the edits; null for none. */
-private @Nullable CarriedUpgrade upgrade;
+    /** The newer schema that is committed with the edits; null for none. */
+    private @Nullable CarriedUpgrade upgrade;
 
     /**
      * The commit that a transaction began on, and its tree.
@@ -191,9 +191,7 @@ private @Nullable CarriedUpgrade upgrade;
                 ? new Worktree(
                         branch.hooks(),
                         id,
-                        () -> rehearsal != null
-                                ? rehearsal
-                                : repository.sealer(schemaOn(base().commit()), sealing),
+                        () -> rehearsal != null ? rehearsal : repository.sealer(schemaOn(base().commit()), sealing),
                         base.tree())
                 : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
         this.joined = outer != null;
@@ -466,8 +464,8 @@ private @Nullable CarriedUpgrade upgrade;
         }
         repository.checkOpen();
         BranchHead head = branch.refresh();
-Tree newest = treeOf(head);
-checkSameEra(began, head);
+        Tree newest = treeOf(head);
+        checkSameEra(began, head);
         Tree edited = edited().hash();
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
@@ -481,8 +479,7 @@ checkSameEra(began, head);
         }
         if (conflicts.isEmpty()) {
             try {
-                return HookedAttempt.preview(
-                        branch, info(), head, updateTo(next), began.seenUntil(edited));
+                return HookedAttempt.preview(branch, info(), head, updateTo(next), began.seenUntil(edited));
             } catch (RejectedChangeException veto) {
                 if (repository.checks().holdFor(head.commit().schema())) {
                     throw veto;
@@ -603,26 +600,34 @@ checkSameEra(began, head);
                         landed.base().commit().schema(),
                         landed.next().tree(),
                         landed.next().commit().schema()));
-if (upgrade != null) { upgrade.landed(outcome); }
+        if (upgrade != null) {
+            upgrade.landed(outcome);
+        }
         return outcome;
     }
 
     /** See {@link Bridge#beginUpgrade}. No edit may come before it. */
-ConfigTransaction upgrading(TreeSchema newer, Runnable landed) {
-  Base began = base();
-  upgrade = new CarriedUpgrade(repository, branch, began.commit(), newer, landed);
-  base = new Base(began.commit(), upgrade.typed(began.tree()));
-  worktree.rebase(base.tree());
-  return this;
-}
+    ConfigTransaction upgrading(TreeSchema newer, Runnable landed) {
+        Base began = base();
+        upgrade = new CarriedUpgrade(repository, branch, began.commit(), newer, landed);
+        base = new Base(began.commit(), upgrade.typed(began.tree()));
+        worktree.rebase(base.tree());
+        return this;
+    }
 
-private BlobId schemaOn(CommitObject parent) { return upgrade == null ? parent.schema() : upgrade.schema(); }
+    private BlobId schemaOn(CommitObject parent) {
+        return upgrade == null ? parent.schema() : upgrade.schema();
+    }
 
-private Tree treeOf(BranchHead head) { return upgrade == null ? head.tree() : upgrade.treeOf(head); }
+    private Tree treeOf(BranchHead head) {
+        return upgrade == null ? head.tree() : upgrade.treeOf(head);
+    }
 
-private BranchUpdate updateTo(Tree next) { return upgrade == null ? new BranchUpdate.Change(next) : upgrade.with(next); }
+    private BranchUpdate updateTo(Tree next) {
+        return upgrade == null ? new BranchUpdate.Change(next) : upgrade.with(next);
+    }
 
-private CommitInfo info() {
+    private CommitInfo info() {
         return new CommitInfo(
                 worktree.id(),
                 author,
@@ -683,7 +688,8 @@ private CommitInfo info() {
     }
 
     private SecretMerge merger(BranchHead head) {
-        return repository.merger(schemaOn(head.commit()), sealing.keys(), branch.head().commit());
+        return repository.merger(
+                schemaOn(head.commit()), sealing.keys(), branch.head().commit());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {

@@ -37,8 +37,10 @@ final class CoreBridge implements Bridge {
         return branch.prepareUpgrade(newer.tree(), message);
     }
 
-@Override
-public ConfigTransaction beginUpgrade(ConfigBranch branch, String base, Schema newer) { return branch.beginUpgrade(base, newer.tree()); }
+    @Override
+    public ConfigTransaction beginUpgrade(ConfigBranch branch, String base, Schema newer) {
+        return branch.beginUpgrade(base, newer.tree());
+    }
 
     @Override
     public PreparedCommit prepareRefreshed(ConfigBranch branch, Consumer<ConfigTransaction> edits) {

@@ -1,18 +1,20 @@
 package io.revtree;
 
-import org.junit.jupiter.api.Test;
-import io.revtree.internal.bridge.Bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.internal.bridge.Bridge;
+import org.junit.jupiter.api.Test;
 
 /** Transactions that store a newer schema with their edits, beside other writers. */
 class CarriedUpgradeTest extends MigratedTrees {
 
-private ConfigTransaction adding(String field, String id) {
-Schema newer = schema("Dev: string " + field + " = 20");
-ConfigTransaction edit = Bridge.CORE.beginUpgrade(root, "main", newer);
-edit.put("/devs/" + id, dev(newer, "{id: " + id + ", " + field + ": new}"));
-return edit; }
+    private ConfigTransaction adding(String field, String id) {
+        Schema newer = schema("Dev: string " + field + " = 20");
+        ConfigTransaction edit = Bridge.CORE.beginUpgrade(root, "main", newer);
+        edit.put("/devs/" + id, dev(newer, "{id: " + id + ", " + field + ": new}"));
+        return edit;
+    }
 
     @Test
     void theEditsMergeWithLaterCommitsAndCountAsChanges() {
@@ -27,7 +29,8 @@ return edit; }
 
     @Test
     void theSecondOfTwoDoesNotRenameTheFieldOfTheFirst() {
-        try (ConfigTransaction first = adding("team", "c"); ConfigTransaction second = adding("rack", "b")) {
+        try (ConfigTransaction first = adding("team", "c");
+                ConfigTransaction second = adding("rack", "b")) {
             first.commit();
 
             assertThatThrownBy(second::preview).isInstanceOf(SchemaMismatchException.class);

@@ -250,7 +250,10 @@ class ConvertingMigrationTest extends MigratedTrees {
         assertRefused(Migration.to(schema("-legacy")).move("legacy", "hops.to"), "has no field hops.to");
         assertRefused(Migration.to(schema("-legacy")).move("Dev.legcy", "note"), "did you mean Dev.legacy?");
         assertRefused(
-                Migration.to(schema("-legacy", "-note", "Dev: string legacy = 2", "Dev: string note = 3")), "gives the numbers of stored fields to others", "t.Dev.legacy = 2 (in the tree: note)", "--extend");
+                Migration.to(schema("-legacy", "-note", "Dev: string legacy = 2", "Dev: string note = 3")),
+                "gives the numbers of stored fields to others",
+                "t.Dev.legacy = 2 (in the tree: note)",
+                "--extend");
         assertRefused(
                 Migration.to(schema("-legacy", "Dev: oneof address string legacy = 3"))
                         .map("note", "n", "m"),

@@ -1,11 +1,11 @@
 package io.revtree.cli;
 
-import io.revtree.Keyring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
+import io.revtree.Keyring;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TestServers;
@@ -272,30 +272,39 @@ class EarlierCommandLineTest {
         }
     }
 
-@ParameterizedTest
-@ValueSource(strings = "0.4")
-void itKeepsSealedNumbersAndStopsAtAConversionThroughJson(String version) throws Exception {
- CommandLineRun revtree = new CommandLineRun(folder);
- Path key = folder.resolve("key");
- Keyring.generate(key);
- String proto = """
+    @ParameterizedTest
+    @ValueSource(strings = "0.4")
+    void itKeepsSealedNumbersAndStopsAtAConversionThroughJson(String version) throws Exception {
+        CommandLineRun revtree = new CommandLineRun(folder);
+        Path key = folder.resolve("key");
+        Keyring.generate(key);
+        String proto = """
      syntax = "proto3";
      import "google/protobuf/struct.proto";
      import "revtree/options.proto";
      option (revtree.plain_spelling) = true;
      message Root { google.protobuf.Value pin = 1; string note = 2; }
      """;
- assertThat(revtree.run("init", "--schema=" + revtree.file("s.proto", proto), "--root=Root", "--secret=Root.pin", "--seal-with=" + key).code()).isZero();
- revtree.run("set", "/", "pin=1234").commit();
- Map<String, String> environment = Map.of("REVTREE_STORE", "rocksdb:" + revtree.store(), "REVTREE_KEY_FILE", key.toString());
- List<String> reveal = EarlierLibrary.commandLine(version, "get", "/", "--reveal");
+        assertThat(revtree.run(
+                                "init",
+                                "--schema=" + revtree.file("s.proto", proto),
+                                "--root=Root",
+                                "--secret=Root.pin",
+                                "--seal-with=" + key)
+                        .code())
+                .isZero();
+        revtree.run("set", "/", "pin=1234").commit();
+        Map<String, String> environment =
+                Map.of("REVTREE_STORE", "rocksdb:" + revtree.store(), "REVTREE_KEY_FILE", key.toString());
+        List<String> reveal = EarlierLibrary.commandLine(version, "get", "/", "--reveal");
 
- run(version, environment, "set", "/", "note=x");
- assertThat(ProgramRun.of(folder, reveal, environment).err()).contains("cannot be revealed");
- assertThat(revtree.run("get", "/", "--reveal", "--key-file=" + key).out()).contains("\"pin\": 1234");
+        run(version, environment, "set", "/", "note=x");
+        assertThat(ProgramRun.of(folder, reveal, environment).err()).contains("cannot be revealed");
+        assertThat(revtree.run("get", "/", "--reveal", "--key-file=" + key).out())
+                .contains("\"pin\": 1234");
 
- Path wider = revtree.file("s.proto", proto.replace("string", "google.protobuf.Value"));
- assertThat(revtree.run("migrate", "--schema=" + wider).code()).isZero();
- assertThat(ProgramRun.of(folder, reveal, environment).err()).contains("use a newer version");
-}
+        Path wider = revtree.file("s.proto", proto.replace("string", "google.protobuf.Value"));
+        assertThat(revtree.run("migrate", "--schema=" + wider).code()).isZero();
+        assertThat(ProgramRun.of(folder, reveal, environment).err()).contains("use a newer version");
+    }
 }

@@ -1,22 +1,22 @@
 package io.revtree.cli;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import io.revtree.Keyring;
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
-import java.io.IOException;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import java.util.Objects;
-import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
-import io.revtree.server.Role;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.server.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that come after the schema: {@code import --extend}, and the refusals and warnings of the other ways. */
 @Tag("ci")
@@ -34,11 +34,15 @@ class ExtendingImportTest {
         Keyring.generate(key);
     }
 
-    private static Result run(CommandLineRun shell, Object... words) { return shell.run(Stream.of(words).map(String::valueOf).toArray(String[]::new)); }
+    private static Result run(CommandLineRun shell, Object... words) {
+        return shell.run(Stream.of(words).map(String::valueOf).toArray(String[]::new));
+    }
 
     private static Result done(CommandLineRun shell, Object... words) {
         Result result = run(shell, words);
-        assertThat(result.code()).as("%s: %s%s", result.command(), result.out(), result.err()).isZero();
+        assertThat(result.code())
+                .as("%s: %s%s", result.command(), result.out(), result.err())
+                .isZero();
         return result;
     }
 
@@ -51,9 +55,14 @@ class ExtendingImportTest {
     }
 
     /** Returns a directory d with one file. */
-    private Path directory(String name, String yaml) { return Objects.requireNonNull(local.file(name + "/d/" + name + ".yaml", yaml).getParent()); }
+    private Path directory(String name, String yaml) {
+        return Objects.requireNonNull(
+                local.file(name + "/d/" + name + ".yaml", yaml).getParent());
+    }
 
-    private String inferred(Path directory) { return done(local, "infer", directory).out(); }
+    private String inferred(Path directory) {
+        return done(local, "infer", directory).out();
+    }
 
     private void load(String yaml) {
         Path files = directory("b", yaml);
@@ -61,15 +70,21 @@ class ExtendingImportTest {
         done(local, "import", files, "/d");
     }
 
-    private static String value(CommandLineRun shell, String path, String field) { return done(shell, "get", path, "--field", field).out().strip(); }
+    private static String value(CommandLineRun shell, String path, String field) {
+        return done(shell, "get", path, "--field", field).out().strip();
+    }
 
-    private ServedStore serve() throws IOException { return new ServedStore(local, local.file("access.yaml", "rules: [{who: ['token:walt'], read: ['/**'], write: ['/**']}]")); }
+    private ServedStore serve() throws IOException {
+        return new ServedStore(
+                local, local.file("access.yaml", "rules: [{who: ['token:walt'], read: ['/**'], write: ['/**']}]"));
+    }
 
     @Test
     void eachKindOfInputBringsItsFieldsInOneCommit() {
         load("{mtu: 1500, site: faro}");
         extendByEachKind(local);
-        assertThat(done(local, "export", "/d/s", "--reveal", "--key-file", key).out()).contains("hunter2");
+        assertThat(done(local, "export", "/d/s", "--reveal", "--key-file", key).out())
+                .contains("hunter2");
         done(local, "verify");
     }
 
@@ -78,7 +93,8 @@ class ExtendingImportTest {
         load("{mtu: 1500, site: faro}");
         try (ServedStore served = serve()) {
             CommandLineRun walt = served.shell("walt", Role.WRITE);
-            assertThat(refusal(walt, "import", directory("w", "{role: x}"), "/d", "--extend")).contains("admin");
+            assertThat(refusal(walt, "import", directory("w", "{role: x}"), "/d", "--extend"))
+                    .contains("admin");
             done(walt, "import", directory("w", "{mtu: 1}"), "/d", "--extend");
             extendByEachKind(served.shell("anna", Role.ADMIN));
         }
@@ -94,7 +110,9 @@ class ExtendingImportTest {
 
         Path secret = directory("s", "{password: hunter2}");
         assertThat(refusal(shell, "import", secret, "/d", "--extend")).contains("--seal-with");
-        assertThat(done(shell, "import", secret, "/d", "--extend", "--seal-with", key, "--dry-run").toString()).doesNotContain("hunter2");
+        assertThat(done(shell, "import", secret, "/d", "--extend", "--seal-with", key, "--dry-run")
+                        .toString())
+                .doesNotContain("hunter2");
         done(shell, "import", secret, "/d", "--extend", "--seal-with", key);
         assertThat(value(shell, "/d/s", "password")).startsWith("revtree:sealed:");
     }
@@ -109,7 +127,9 @@ class ExtendingImportTest {
 
         assertThat(value(shell, node, field)).isEqualTo(value);
         assertThat(done(shell, "export", "--at", "main~1").out()).isEqualTo(before);
-        assertThat(done(shell, "show", "main").out()).containsPattern("[+] (field|children) config").contains(value);
+        assertThat(done(shell, "show", "main").out())
+                .containsPattern("[+] (field|children) config")
+                .contains(value);
         assertThat(done(shell, "import", input, path, "--extend").out()).isEmpty();
     }
 
@@ -119,9 +139,12 @@ class ExtendingImportTest {
         List<String> names = List.of("role", "rack", "site", "zone");
         try (ServedStore served = serve()) {
             CommandLineRun anna = served.shell("anna", Role.ADMIN);
-            names.stream().map(name -> CompletableFuture.runAsync(
-                    () -> done(anna, "import", directory(name, name + ": x" + name), "/d", "--extend"), task -> new Thread(task).start()))
-                .toList().forEach(CompletableFuture::join);
+            names.stream()
+                    .map(name -> CompletableFuture.runAsync(
+                            () -> done(anna, "import", directory(name, name + ": x" + name), "/d", "--extend"),
+                            task -> new Thread(task).start()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
 
             names.forEach(name -> assertThat(value(anna, "/d/" + name, name)).isEqualTo("x" + name));
         }
@@ -141,26 +164,39 @@ class ExtendingImportTest {
     void aWiderTypeIsRefusedWithItsCommands() {
         load("{mtu: 1500}");
 
-        assertThat(refusal(local, "import", directory("a", "{mtu: [1], role: x}"), "/d", "--extend")).contains("infer --extend", "migrate --schema", "repeat the import");
+        assertThat(refusal(local, "import", directory("a", "{mtu: [1], role: x}"), "/d", "--extend"))
+                .contains("infer --extend", "migrate --schema", "repeat the import");
     }
 
     @Test
     void aPlainImportWarnsOfAnUnmarkedSecret() {
         load("{url: 'https://db.example'}");
 
-        assertThat(done(local, "import", directory("a", "url: https://u:hunter2@db.example"), "/d").err()).contains("likely secrets", "url").doesNotContain("hunter2");
+        assertThat(done(local, "import", directory("a", "url: https://u:hunter2@db.example"), "/d")
+                        .err())
+                .contains("likely secrets", "url")
+                .doesNotContain("hunter2");
     }
 
     @Test
     void aPasswordInAMixedPlaceIsSealedAndTheNumbersBesideItKeepTheirTypes() {
         Path files = directory("a", "config: {password: hunter2, port: 80, tls: false, pin: 918273645}");
         local.file("a/d/b.yaml", "config: ''");
-        done(local, "init", "--schema", local.file("s.proto", inferred(files)), "--root", "config.Root", "--seal-with", key);
+        done(
+                local,
+                "init",
+                "--schema",
+                local.file("s.proto", inferred(files)),
+                "--root",
+                "config.Root",
+                "--seal-with",
+                key);
 
         done(local, "import", files, "/d");
 
         assertThat(done(local, "export").out()).doesNotContain("hunter2", "918273645");
-        assertThat(done(local, "export", "--reveal", "--key-file", key).out()).contains("\"port\": 80", "\"tls\": false", "\"pin\": 918273645");
+        assertThat(done(local, "export", "--reveal", "--key-file", key).out())
+                .contains("\"port\": 80", "\"tls\": false", "\"pin\": 918273645");
     }
 
     @Test
@@ -170,8 +206,13 @@ class ExtendingImportTest {
         String proto = inferred(files).replaceFirst("option .*plain_spelling.*", "");
         done(local, "init", "--schema", local.file("s.proto", proto), "--root", "config.Root", "--seal-with", key);
 
-        assertThat(refusal(local, "import", files, "/d")).contains("a.yaml:3:", "a.yaml:4:", "b.yaml:1:", "3 errors").doesNotContain("918273645");
-try (ServedStore served = serve()) { assertThat(refusal(served.shell("walt", Role.WRITE), "import", files, "/d")).contains("a.yaml:3:", "3 errors"); }
+        assertThat(refusal(local, "import", files, "/d"))
+                .contains("a.yaml:3:", "a.yaml:4:", "b.yaml:1:", "3 errors")
+                .doesNotContain("918273645");
+        try (ServedStore served = serve()) {
+            assertThat(refusal(served.shell("walt", Role.WRITE), "import", files, "/d"))
+                    .contains("a.yaml:3:", "3 errors");
+        }
     }
 
     @ParameterizedTest
@@ -179,12 +220,17 @@ try (ServedStore served = serve()) { assertThat(refusal(served.shell("walt", Rol
     void aSchemaThatWasInferredAnewMovesNoValue(String command) {
         load("{mtu: 1500, site: faro, 站点: x}");
         String stamped = inferred(directory("a", "{mtu: 9000, role: spine, 站点: x}"));
-        String unstamped = inferred(directory("a", "{mtu: 9000, site: y, 角色: spine, 站点: x}")).replaceAll("//.*", "");
+        String unstamped = inferred(directory("a", "{mtu: 9000, site: y, 角色: spine, 站点: x}"))
+                .replaceAll("//.*", "");
         String shifted = inferred(directory("a", "{mtu: 9000, role: spine, site: y, 站点: x}"));
 
-        assertThat(refusal(local, command, "--schema", local.file("s.proto", stamped))).contains("site to role", "--extend");
-        assertThat(refusal(local, command, "--schema", local.file("s.proto", unstamped))).contains("站点 to 角色");
-        assertThat(refusal(local, command, "--schema", local.file("s.proto", shifted))).contains("--extend").doesNotContain("has freed");
+        assertThat(refusal(local, command, "--schema", local.file("s.proto", stamped)))
+                .contains("site to role", "--extend");
+        assertThat(refusal(local, command, "--schema", local.file("s.proto", unstamped)))
+                .contains("站点 to 角色");
+        assertThat(refusal(local, command, "--schema", local.file("s.proto", shifted)))
+                .contains("--extend")
+                .doesNotContain("has freed");
 
         String edited = inferred(folder.resolve("b/d")).replace(" site ", " place ");
         done(local, command, "--schema", local.file("s.proto", edited));

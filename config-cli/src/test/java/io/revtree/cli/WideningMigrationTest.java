@@ -1,18 +1,18 @@
 package io.revtree.cli;
 
-import java.io.IOException;
-import io.revtree.server.Role;
-import com.google.gson.JsonParser;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.revtree.Keyring;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
+import io.revtree.Keyring;
+import io.revtree.server.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Migrations to wider types, after which an export has the same data; and numbers in secret free JSON. */
@@ -54,7 +54,8 @@ class WideningMigrationTest {
     /** Returns the schema in which x has a type. An exclamation mark makes it secret. */
     private String schema(String type) {
         String full = type.replace("!", "").replaceAll("ListValue|Value|Struct", "google.protobuf.$0");
-        return revtree.file("net.proto", PROTO.formatted(full, type.endsWith("!") ? "[(revtree.secret) = true]" : "")).toString();
+        return revtree.file("net.proto", PROTO.formatted(full, type.endsWith("!") ? "[(revtree.secret) = true]" : ""))
+                .toString();
     }
 
     private void load(String type, String value) {
@@ -64,7 +65,9 @@ class WideningMigrationTest {
 
     private String done(String... args) {
         CommandLineRun.Result result = revtree.run(args);
-        assertThat(result.code()).as("%s: %s%s", result.command(), result.out(), result.err()).isZero();
+        assertThat(result.code())
+                .as("%s: %s%s", result.command(), result.out(), result.err())
+                .isZero();
         return result.out();
     }
 
@@ -75,7 +78,9 @@ class WideningMigrationTest {
     }
 
     private void assertHolds(String path, String value) {
-        assertThat(JsonParser.parseString(done("export", path, "--reveal", "--key-file", key)).getAsJsonObject().get("x"))
+        assertThat(JsonParser.parseString(done("export", path, "--reveal", "--key-file", key))
+                        .getAsJsonObject()
+                        .get("x"))
                 .isEqualTo(JsonParser.parseString(value));
     }
 
@@ -134,7 +139,9 @@ class WideningMigrationTest {
     void aValueThatWouldChangeRefusesTheMigration(String from, String to, String value, String words) {
         load(from, value);
 
-        assertThat(refusal("migrate", "--schema", schema(to), "--key-file", key)).contains(words).doesNotContain("hunter2");
+        assertThat(refusal("migrate", "--schema", schema(to), "--key-file", key))
+                .contains(words)
+                .doesNotContain("hunter2");
     }
 
     @Test
@@ -162,7 +169,11 @@ class WideningMigrationTest {
     @Test
     void aTextThatWasCopiedFromAnotherNodeIsNotSealedForItsNewOne() {
         load("Login", "{pw: hunter2}");
-        done("add", "/d", "id=b", "x.host=" + done("get", "/d/a", "--field", "x.pw").strip());
+        done(
+                "add",
+                "/d",
+                "id=b",
+                "x.host=" + done("get", "/d/a", "--field", "x.pw").strip());
 
         done("migrate", "--schema", schema("Value!"), "--key-file", key);
 
@@ -174,37 +185,41 @@ class WideningMigrationTest {
         String value = "{pin: 918273645, tls: true, list: [0, 1.5]}";
         load("Value!", value);
 
-        assertThat(done("import", folder.resolve("a.yaml").toString(), "/d/a", "--key-file", key)).isEmpty();
-        assertThat(done("import", revtree.file("all.json", done("export")).toString())).isEmpty();
+        assertThat(done("import", folder.resolve("a.yaml").toString(), "/d/a", "--key-file", key))
+                .isEmpty();
+        assertThat(done("import", revtree.file("all.json", done("export")).toString()))
+                .isEmpty();
         done("mv", "/d/a", "/d/b", "--key-file", key);
         done("rekey", "--key-file", key);
 
         assertHolds("/d/b", value);
     }
 
-@Test
-void aProposedWideningAndAProposedExtensionLand() throws IOException {
- load("Login", "{host: h, pw: one}");
- try (ServedStore served = new ServedStore(revtree, revtree.file("access.yaml", "{rules: [], protect: [{branch: main, paths: ['/d/a']}]}"))) {
-  CommandLineRun reviewer = served.shell("ben", Role.ADMIN);
-  revtree = served.shell("anna", Role.ADMIN);
-  done("migrate", "--schema", schema("Value!"), "--propose");
-  done("add", "/d", "id=b", "x.pw=two");
-  land("1", reviewer);
-  assertThat(done("export", "--reveal")).contains("\"one\"", "\"two\"");
+    @Test
+    void aProposedWideningAndAProposedExtensionLand() throws IOException {
+        load("Login", "{host: h, pw: one}");
+        try (ServedStore served = new ServedStore(
+                revtree, revtree.file("access.yaml", "{rules: [], protect: [{branch: main, paths: ['/d/a']}]}"))) {
+            CommandLineRun reviewer = served.shell("ben", Role.ADMIN);
+            revtree = served.shell("anna", Role.ADMIN);
+            done("migrate", "--schema", schema("Value!"), "--propose");
+            done("add", "/d", "id=b", "x.pw=two");
+            land("1", reviewer);
+            assertThat(done("export", "--reveal")).contains("\"one\"", "\"two\"");
 
-  String file = revtree.file("a.yaml", "{id: a, role: spine, token: three}").toString();
-  assertThat(refusal("import", file, "/d/a", "--extend")).contains("--propose");
-  done("import", file, "/d/a", "--extend", "--propose");
-  land("2", reviewer);
-  assertThat(done("export")).contains("spine").doesNotContain("three");
- }
-}
+            String file =
+                    revtree.file("a.yaml", "{id: a, role: spine, token: three}").toString();
+            assertThat(refusal("import", file, "/d/a", "--extend")).contains("--propose");
+            done("import", file, "/d/a", "--extend", "--propose");
+            land("2", reviewer);
+            assertThat(done("export")).contains("spine").doesNotContain("three");
+        }
+    }
 
-private void land(String proposal, CommandLineRun reviewer) {
- String change = reviewer.run("proposals", proposal).out().replaceFirst("(?s).*\nchange (\\w+).*", "$1");
- CommandLineRun.Result approval = reviewer.run("approve", proposal, "--expect", change);
- assertThat(approval.code()).as(approval.err()).isZero();
- done("land", proposal);
-}
+    private void land(String proposal, CommandLineRun reviewer) {
+        String change = reviewer.run("proposals", proposal).out().replaceFirst("(?s).*\nchange (\\w+).*", "$1");
+        CommandLineRun.Result approval = reviewer.run("approve", proposal, "--expect", change);
+        assertThat(approval.code()).as(approval.err()).isZero();
+        done("land", proposal);
+    }
 }

@@ -1,13 +1,14 @@
 package io.revtree.service;
 
-import com.google.protobuf.Message;
-import io.revtree.Schema;
 import com.google.protobuf.Descriptors.Descriptor;
-import io.revtree.service.request.Search;
+import com.google.protobuf.Message;
 import io.revtree.FoundNode;
-import java.util.stream.Stream;
-import java.util.List;
+import io.revtree.Schema;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Search;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The reads from which edits are made: of a commit, or of one with a schema that is not stored yet. Streams must be closed. */
 public interface NodeLookup {
 
@@ -51,9 +52,11 @@ public interface NodeLookup {
      */
     Stream<FoundNode> find(Search search);
 
-/** Returns a node with some levels of children, or with all for -1. */
-Message get(String path, int depth);
+    /** Returns a node with some levels of children, or with all for -1. */
+    Message get(String path, int depth);
 
-/** Returns the greatest number of edits in one write. */
-default int editsMax() { return Integer.MAX_VALUE; }
+    /** Returns the greatest number of edits in one write. */
+    default int editsMax() {
+        return Integer.MAX_VALUE;
+    }
 }

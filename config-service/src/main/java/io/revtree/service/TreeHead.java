@@ -23,8 +23,6 @@ public interface TreeHead extends TreeState {
     /** Returns the name of the branch. */
     String branch();
 
-
-
     /**
      * Makes one commit on the branch, or previews it. The branch may have moved on since this state.
      *

@@ -1,6 +1,5 @@
 package io.revtree.service;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;

@@ -1,10 +1,6 @@
 package io.revtree.cli.load;
 
-import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.internal.proto.json.JsonCodec;
 import com.google.protobuf.Descriptors.Descriptor;
-import io.revtree.cli.infer.ExtendedSchema;
-import io.revtree.cli.infer.SchemaExtender;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -12,10 +8,14 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
@@ -43,11 +43,10 @@ final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Terminal terminal;
 
-
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
 
-private boolean lacksFields;
+    private boolean lacksFields;
 
     DirectoryInput(Path directory, Terminal terminal) {
         this.directory = directory;
@@ -55,10 +54,13 @@ private boolean lacksFields;
     }
 
     @Override
-    public ExtendedSchema schema(SchemaExtender extender, String path) { return extender.directory(directory, path); }
+    public ExtendedSchema schema(SchemaExtender extender, String path) {
+        return extender.directory(directory, path);
+    }
 
-@Override
-public Outcome put(String path, ImportTarget tree) { maps.clear();
+    @Override
+    public Outcome put(String path, ImportTarget tree) {
+        maps.clear();
 
         TypedPath place = tree.state().place(path);
         Schema schema = tree.state().schema();
@@ -111,9 +113,15 @@ public Outcome put(String path, ImportTarget tree) { maps.clear();
     }
 
     private Message read(JsonSource text, Descriptor type, JsonCodec codec) {
-try { return codec.readWhole(text, type); } catch (InvalidJsonException e) { lacksFields |= e.lacksField(); throw e; } }
+        try {
+            return codec.readWhole(text, type);
+        } catch (InvalidJsonException e) {
+            lacksFields |= e.lacksField();
+            throw e;
+        }
+    }
 
-private List<Path> files() {
+    private List<Path> files() {
         List<Path> files = new ArrayList<>();
         List<Path> others = new ArrayList<>();
         DocumentFiles.entries(directory)

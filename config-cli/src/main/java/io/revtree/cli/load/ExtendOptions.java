@@ -1,26 +1,33 @@
 package io.revtree.cli.load;
 
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.service.text.Text;
-import io.revtree.cli.terminal.Terminal;
-import picocli.CommandLine.Option;
-import java.nio.file.Path;
-import io.revtree.cli.terminal.UsageFault;
-import io.revtree.cli.proto.SealWithFile;
-import org.jspecify.annotations.Nullable;
 import io.revtree.Schema;
-import io.revtree.cli.infer.GuessOptions;
-import picocli.CommandLine.Mixin;
-import io.revtree.cli.infer.SchemaExtender;
-import java.util.function.Function;
 import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.GuessOptions;
+import io.revtree.cli.infer.SchemaExtender;
+import io.revtree.cli.proto.SealWithFile;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.Terminal;
+import io.revtree.cli.terminal.UsageFault;
+import io.revtree.service.text.Text;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 /** The options of {@code import --extend}, which stores the schema that an input needs in the same commit. */
 final class ExtendOptions {
-    @Option(names = "--extend", description = "Add to the schema what the input needs, in the same commit. Through a server, that needs the role admin.")
+    @Option(
+            names = "--extend",
+            description =
+                    "Add to the schema what the input needs, in the same commit. Through a server, that needs the role admin.")
     private boolean isGiven;
 
-    @Option(names = "--seal-with", paramLabel = "FILE", description = "With --extend: the key for the first secret of the tree, from revtree keygen.")
+    @Option(
+            names = "--seal-with",
+            paramLabel = "FILE",
+            description = "With --extend: the key for the first secret of the tree, from revtree keygen.")
     private @Nullable Path sealWith;
 
     @Mixin
@@ -28,11 +35,15 @@ final class ExtendOptions {
 
     private @Nullable String publicKey;
 
-    boolean isGiven() { return isGiven; }
+    boolean isGiven() {
+        return isGiven;
+    }
 
     /** Refuses options that need {@code --extend}, and reads the key. */
     void check() {
-        if (!isGiven && (guesses.isGiven() || sealWith != null)) { throw new UsageFault("--map-at, --key, --secret, --no-secret and --seal-with need --extend"); }
+        if (!isGiven && (guesses.isGiven() || sealWith != null)) {
+            throw new UsageFault("--map-at, --key, --secret, --no-secret and --seal-with need --extend");
+        }
         publicKey = sealWith == null ? null : SealWithFile.read(sealWith).publicKey();
     }
 
@@ -42,20 +53,29 @@ final class ExtendOptions {
      * @param migration returns the commands that store a schema with wider types
      */
     @Nullable
-    Schema schemaFor(ImportInput input, String path, Schema stored, Terminal terminal, Function<ExtendedSchema, List<String>> migration) {
+    Schema schemaFor(
+            ImportInput input,
+            String path,
+            Schema stored,
+            Terminal terminal,
+            Function<ExtendedSchema, List<String>> migration) {
         ExtendedSchema extended = input.schema(new SchemaExtender(stored, guesses, terminal), path);
         extended.printNotes(terminal);
         if (extended.needsMigration()) {
             terminal.errorLine("revtree: these commands convert the stored values:");
             migration.apply(extended).forEach(command -> terminal.errorLine("  " + Text.plain(command)));
-            throw new CommandFault("a stored field must change first, and nothing was committed; run the commands above, and repeat the import");
+            throw new CommandFault(
+                    "a stored field must change first, and nothing was committed; run the commands above, and repeat the import");
         }
-        if (!extended.isChanged()) { return null; }
+        if (!extended.isChanged()) {
+            return null;
+        }
         Schema newer = withKey(extended.schema(), stored);
         List<String> marked = stored.secretChangesTo(newer).marked();
         if (!marked.isEmpty()) {
-            terminal.errorLine("revtree: history, tags and backups keep any plain values of " + String.join(", ", marked)
-                + "; change these secrets where they are used, and see docs/operations/removing-secrets.md");
+            terminal.errorLine(
+                    "revtree: history, tags and backups keep any plain values of " + String.join(", ", marked)
+                            + "; change these secrets where they are used, and see docs/operations/removing-secrets.md");
         }
         return newer;
     }
@@ -63,11 +83,15 @@ final class ExtendOptions {
     private Schema withKey(Schema newer, Schema stored) {
         String present = stored.sealingKey();
         if (present != null && publicKey != null && !present.equals(publicKey)) {
-            throw new CommandFault("the tree has another key already; leave out --seal-with, or change the key with revtree rekey");
+            throw new CommandFault(
+                    "the tree has another key already; leave out --seal-with, or change the key with revtree rekey");
         }
-        if (present != null || newer.secretFields().isEmpty()) { return newer; }
+        if (present != null || newer.secretFields().isEmpty()) {
+            return newer;
+        }
         if (publicKey == null) {
-            throw new CommandFault("the input has secrets, and the tree has no key; make one with revtree keygen FILE, and give --seal-with FILE, or leave them plain with --no-secret");
+            throw new CommandFault(
+                    "the input has secrets, and the tree has no key; make one with revtree keygen FILE, and give --seal-with FILE, or leave them plain with --no-secret");
         }
         return newer.toBuilder().defaultSealingKey(publicKey).build();
     }

@@ -1,43 +1,43 @@
 package io.revtree.cli.load;
 
-import io.revtree.NodeNotFoundException;
-import io.revtree.service.request.RequestException;
-import io.revtree.service.TypedPath;
-import io.revtree.SecretException;
-import io.revtree.internal.proto.json.InvalidJsonException;
-import io.revtree.service.text.InputException;
-import io.revtree.Schema;
-import io.revtree.cli.infer.UnmarkedSecrets;
-import picocli.CommandLine.Mixin;
-import io.revtree.service.request.WriteOptions;
-import java.util.stream.Stream;
-import java.util.concurrent.CompletableFuture;
-import io.revtree.cli.command.StoreAddress;
-import io.revtree.service.TreeHead;
-import io.revtree.cli.infer.ExtendedSchema;
-import io.revtree.ConfigException;
-import io.revtree.service.value.Arguments;
 import com.google.protobuf.ByteString;
+import io.revtree.ConfigException;
+import io.revtree.NodeNotFoundException;
+import io.revtree.Schema;
+import io.revtree.SecretException;
 import io.revtree.Violation;
+import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.UnmarkedSecrets;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
+import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.Choices;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.WriteOptions;
 import io.revtree.service.reversal.Reversals;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.text.Format;
+import io.revtree.service.text.InputException;
 import io.revtree.service.text.TextInput;
+import io.revtree.service.value.Arguments;
 import io.revtree.service.value.SourceLocation;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -59,14 +59,13 @@ import picocli.CommandLine.TypeConversionException;
             "  revtree import network.yaml -m 'first inventory'",
             "  revtree import olt.json /devices/olt-01",
             "  revtree import devices/ /devices",
-"  revtree import devices/ /devices --extend --dry-run",
+            "  revtree import devices/ /devices --extend --dry-run",
             "  revtree import devices.csv /devices"
         })
 public final class ImportCommand extends CommitCommand {
 
-/** An extension is inferred again only after another writer has changed the schema, so this many writers can run at once. */
-private static final int TRIES_MAX = 16;
-
+    /** An extension is inferred again only after another writer has changed the schema, so this many writers can run at once. */
+    private static final int TRIES_MAX = 16;
 
     @Parameters(
             index = "0",
@@ -104,11 +103,10 @@ private static final int TRIES_MAX = 16;
     private List<String> skipped = List.of();
 
     @Mixin
-private ExtendOptions extension = new ExtendOptions();
+    private ExtendOptions extension = new ExtendOptions();
 
-
-private @Nullable ImportInput input;
-private List<String> secretWarnings = List.of();
+    private @Nullable ImportInput input;
+    private List<String> secretWarnings = List.of();
 
     @Override
     protected void run(Output out) {
@@ -117,67 +115,103 @@ private List<String> secretWarnings = List.of();
         }
         String place = path != null ? path : atPath != null ? atPath : "/";
         extension.check();
-ImportInput given = read();
+        ImportInput given = read();
         input = given;
         try (TreeConnection tree = open()) {
-            commit(tree, out, () -> extension.isGiven() ? extend(given, place, tree) : putAsStored(given, place, tree)); } }
-
-private WriteOptions options() { return options(typed(), Choices.NONE, false); }
-
-private ImportTarget asStored(TreeConnection tree, TreeHead head) { return ImportTarget.of(head, head.commit().id().toString(), tree.service().codec(), options()); }
-
-private Outcome putAsStored(ImportInput given, String place, TreeConnection tree) {
-try { TypedPath unused = tree.head().place(place); }
-catch (NodeNotFoundException e) { throw new NodeNotFoundException(place, RequestException.problemIn(String.valueOf(e.getMessage()), e.path()) + " (" + ImportInput.EXTEND_ADVICE + ")"); }
-try { return put(given, place, asStored(tree, tree.head())); }
-catch (InputException e) { throw e.getCause() instanceof InvalidJsonException fault && fault.lacksField() ? new InputException(e.getMessage() + " (" + ImportInput.EXTEND_ADVICE + ")", e) : e; } }
-
-private Outcome extend(ImportInput given, String place, TreeConnection tree) {
-  TreeHead head = tree.head();
-  for (int tries = 1; ; tries++) {
-    Schema newer = extension.schemaFor(given, place, head.schema(), terminal(), this::migrationCommands);
-    if (newer == null) { return put(given, place, asStored(tree, head)); }
-    if (options().deadline() != null) {
-      throw new CommandFault("a change of the schema cannot be rolled back; store it first, with revtree infer --extend and revtree schema, or leave out the deadline");
+            commit(tree, out, () -> extension.isGiven() ? extend(given, place, tree) : putAsStored(given, place, tree));
+        }
     }
-    try {
-      return put(given, place, ImportTarget.extending(head, newer, options()));
-    } catch (ConfigException e) {
-      TreeHead newest = tree.service().head(tree.branch());
-      if (tries == TRIES_MAX || newest.schema().files().equals(head.schema().files())) { throw e; }
-      note("the schema has changed meanwhile, and is extended again");
-      head = newest;
-    }
-  }
-}
 
-private List<String> migrationCommands(ExtendedSchema schema) {
-  if (file.equals("-") || format != null) { note("infer reads a file by its ending: save the input as .yaml, .json or .csv, and name that file"); }
-  String branch = namedBranch();
-  List<String> keyFiles = spec().findOption("--key-file").originalStringValues();
-  boolean needsKey = !keyFiles.isEmpty() || (address() instanceof StoreAddress && terminal().variable("REVTREE_KEY_FILE") == null);
-  return schema.migrationCommands(
-     arguments -> nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch)),
-     needsKey ? " --key-file " + (keyFiles.isEmpty() ? "net.key" : Arguments.quoted(keyFiles.get(0))) : "");
-}
-
-/** Writes the input, and tells of its secrets that are not sealed. */
-private Outcome put(ImportInput given, String place, ImportTarget target) {
-  Schema schema = target.state().schema();
-  return given.put(place, new ImportTarget(target.state(), target.codec(), edits -> {
-    // The search runs beside the commit, so that a large import does not wait for it.
-    CompletableFuture<List<String>> unmarked = CompletableFuture.supplyAsync(() -> extension.isGiven() ? List.of() : UnmarkedSecrets.warnings(edits, schema));
-    try {
-      Outcome outcome = target.write(edits);
-      secretWarnings = unmarked.exceptionally(fault -> List.of("the input could not be searched for unmarked secrets")).join();
-      return outcome;
-    } catch (ConfigException e) {
-// A server reports such a refusal as one of unfit input.
-if (e instanceof SecretException || (e instanceof RequestException refusal && refusal.reason() == RequestException.Reason.UNFIT)) { UnsealableValues.refuseAny(edits, schema, given, terminal()); }
-      throw e;
+    private WriteOptions options() {
+        return options(typed(), Choices.NONE, false);
     }
-  }));
-}
+
+    private ImportTarget asStored(TreeConnection tree, TreeHead head) {
+        return ImportTarget.of(
+                head, head.commit().id().toString(), tree.service().codec(), options());
+    }
+
+    private Outcome putAsStored(ImportInput given, String place, TreeConnection tree) {
+        try {
+            TypedPath unused = tree.head().place(place);
+        } catch (NodeNotFoundException e) {
+            throw new NodeNotFoundException(
+                    place,
+                    RequestException.problemIn(String.valueOf(e.getMessage()), e.path()) + " ("
+                            + ImportInput.EXTEND_ADVICE + ")");
+        }
+        try {
+            return put(given, place, asStored(tree, tree.head()));
+        } catch (InputException e) {
+            throw e.getCause() instanceof InvalidJsonException fault && fault.lacksField()
+                    ? new InputException(e.getMessage() + " (" + ImportInput.EXTEND_ADVICE + ")", e)
+                    : e;
+        }
+    }
+
+    private Outcome extend(ImportInput given, String place, TreeConnection tree) {
+        TreeHead head = tree.head();
+        for (int tries = 1; ; tries++) {
+            Schema newer = extension.schemaFor(given, place, head.schema(), terminal(), this::migrationCommands);
+            if (newer == null) {
+                return put(given, place, asStored(tree, head));
+            }
+            if (options().deadline() != null) {
+                throw new CommandFault(
+                        "a change of the schema cannot be rolled back; store it first, with revtree infer --extend and revtree schema, or leave out the deadline");
+            }
+            try {
+                return put(given, place, ImportTarget.extending(head, newer, options()));
+            } catch (ConfigException e) {
+                TreeHead newest = tree.service().head(tree.branch());
+                if (tries == TRIES_MAX
+                        || newest.schema().files().equals(head.schema().files())) {
+                    throw e;
+                }
+                note("the schema has changed meanwhile, and is extended again");
+                head = newest;
+            }
+        }
+    }
+
+    private List<String> migrationCommands(ExtendedSchema schema) {
+        if (file.equals("-") || format != null) {
+            note("infer reads a file by its ending: save the input as .yaml, .json or .csv, and name that file");
+        }
+        String branch = namedBranch();
+        List<String> keyFiles = spec().findOption("--key-file").originalStringValues();
+        boolean needsKey = !keyFiles.isEmpty()
+                || (address() instanceof StoreAddress && terminal().variable("REVTREE_KEY_FILE") == null);
+        return schema.migrationCommands(
+                arguments ->
+                        nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch)),
+                needsKey ? " --key-file " + (keyFiles.isEmpty() ? "net.key" : Arguments.quoted(keyFiles.get(0))) : "");
+    }
+
+    /** Writes the input, and tells of its secrets that are not sealed. */
+    private Outcome put(ImportInput given, String place, ImportTarget target) {
+        Schema schema = target.state().schema();
+        return given.put(place, new ImportTarget(target.state(), target.codec(), edits -> {
+            // The search runs beside the commit, so that a large import does not wait for it.
+            CompletableFuture<List<String>> unmarked = CompletableFuture.supplyAsync(
+                    () -> extension.isGiven() ? List.of() : UnmarkedSecrets.warnings(edits, schema));
+            try {
+                Outcome outcome = target.write(edits);
+                secretWarnings = unmarked.exceptionally(
+                                fault -> List.of("the input could not be searched for unmarked secrets"))
+                        .join();
+                return outcome;
+            } catch (ConfigException e) {
+                // A server reports such a refusal as one of unfit input.
+                if (e instanceof SecretException
+                        || (e instanceof RequestException refusal
+                                && refusal.reason() == RequestException.Reason.UNFIT)) {
+                    UnsealableValues.refuseAny(edits, schema, given, terminal());
+                }
+                throw e;
+            }
+        }));
+    }
 
     private ImportInput read() {
         if (!file.isEmpty() && !file.equals("-") && Files.isDirectory(Path.of(file))) {
@@ -229,6 +263,11 @@ if (e instanceof SecretException || (e instanceof RequestException refusal && re
 
     @Override
     protected List<String> warnings(Outcome outcome, TreeConnection tree) {
-        return input == null ? List.of() : Stream.concat(secretWarnings.stream(), Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides).stream()).toList();
+        return input == null
+                ? List.of()
+                : Stream.concat(
+                                secretWarnings.stream(),
+                                Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides).stream())
+                        .toList();
     }
 }

@@ -1,18 +1,19 @@
 package io.revtree.cli.load;
 
-import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.service.UpgradedState;
 import io.revtree.Schema;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.NodeLookup;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.UpgradedState;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.Json;
-import io.revtree.service.NodeLookup;
-import java.util.function.Function;
-import io.revtree.service.request.SchemaWrite;
-import io.revtree.service.TreeHead;
 import java.util.List;
-import io.revtree.service.Outcome;
-import io.revtree.service.request.Edit;
+import java.util.function.Function;
+
 /**
  * The tree as an import reads and writes it: with its stored schema, or with an extension that the commit stores too.
  *
@@ -23,20 +24,33 @@ record ImportTarget(NodeLookup state, JsonCodec codec, Function<List<Edit>, Outc
     /** @param base the commit that is edited; the write is merged with the commits since */
     static ImportTarget of(TreeHead head, String base, JsonCodec codec, WriteOptions options) {
         return new ImportTarget(head, codec, edits -> {
-            if (edits.isEmpty() && options.expect() == null && !options.isDryRun()) { return Outcome.UNCHANGED; }
+            if (edits.isEmpty() && options.expect() == null && !options.isDryRun()) {
+                return Outcome.UNCHANGED;
+            }
             // Servers refuse an empty list of edits. Merging the branch's own commit is an empty change too.
-            return head.write(edits.isEmpty() ? new Write.Merge(base) : new Write.Edits(edits, List.of(), base), options);
+            return head.write(
+                    edits.isEmpty() ? new Write.Merge(base) : new Write.Edits(edits, List.of(), base), options);
         });
     }
 
     static ImportTarget extending(TreeHead head, Schema newer, WriteOptions options) {
         UpgradedState state = UpgradedState.of(head, newer);
         String base = head.commit().id().toString();
-        return new ImportTarget(state, UpgradedState.codecOf(state.schema()),
-            edits -> head.changeSchema(new SchemaWrite(newer, null, new Write.Edits(edits, List.of(), base)), options, nodes -> {}).outcome());
+        return new ImportTarget(
+                state,
+                UpgradedState.codecOf(state.schema()),
+                edits -> head.changeSchema(
+                                new SchemaWrite(newer, null, new Write.Edits(edits, List.of(), base)),
+                                options,
+                                nodes -> {})
+                        .outcome());
     }
 
-    Json json() { return new Json(codec); }
+    Json json() {
+        return new Json(codec);
+    }
 
-    Outcome write(List<Edit> edits) { return writer.apply(edits); }
+    Outcome write(List<Edit> edits) {
+        return writer.apply(edits);
+    }
 }

@@ -1,8 +1,5 @@
 package io.revtree.cli.load;
 
-import io.revtree.service.value.SingleFile;
-import io.revtree.cli.infer.ExtendedSchema;
-import io.revtree.cli.infer.SchemaExtender;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
@@ -11,6 +8,8 @@ import io.revtree.DuplicateKeyException;
 import io.revtree.FieldPath;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
@@ -22,6 +21,7 @@ import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Json;
 import io.revtree.service.value.ParsedValue;
+import io.revtree.service.value.SingleFile;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.List;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class SubtreeText implements ImportInput {
 
     private final JsonSource written;
-private JsonSource text;
+    private JsonSource text;
     private final String name;
     private @Nullable SourceMap map;
     private boolean isMerged;
@@ -42,7 +42,8 @@ private JsonSource text;
 
     /** Creates a text with the name by which errors and locations call it. */
     public SubtreeText(JsonSource text, String name) {
-        this.written = text; this.text = text;
+        this.written = text;
+        this.text = text;
         this.name = name;
     }
 
@@ -52,19 +53,25 @@ private JsonSource text;
     }
 
     @Override
-    public ExtendedSchema schema(SchemaExtender extender, String path) { return extender.document(name, written, path); }
+    public ExtendedSchema schema(SchemaExtender extender, String path) {
+        return extender.document(name, written, path);
+    }
 
-/** Writes the text to a path as an edit of a base, which is merged with the commits since. */
-public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) { isMerged = !base.equals(tree.head().commit().id().toString());
-return put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), options)); }
+    /** Writes the text to a path as an edit of a base, which is merged with the commits since. */
+    public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
+        isMerged = !base.equals(tree.head().commit().id().toString());
+        return put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), options));
+    }
 
-@Override
-public Outcome put(String path, ImportTarget tree) {
+    @Override
+    public Outcome put(String path, ImportTarget tree) {
         TypedPath place = tree.state().place(path);
         replaced = place.path();
-        
+
         try {
-            text = place.isContainer() ? written : SingleFile.asNode(written, tree.state().schema(), place.path());
+            text = place.isContainer()
+                    ? written
+                    : SingleFile.asNode(written, tree.state().schema(), place.path());
             SourceMap.Source source =
                     new SourceMap.Source(name, text, tree.state().schema());
             if (place.isContainer()) {
@@ -89,8 +96,6 @@ public Outcome put(String path, ImportTarget tree) {
     private ChildKeys keys(ImportTarget tree, TypedPath place) {
         return new ChildKeys(tree.json(), PathDeclaration.of(tree.state().schema(), place.path()), place.path(), text);
     }
-
-
 
     private List<Message> children(String path, Descriptor type, Json json) {
         if (!(json.element(text, type) instanceof JsonArray list)) {

@@ -1,10 +1,10 @@
 package io.revtree.cli.load;
 
-import io.revtree.cli.terminal.ProgressPrinter;
-import io.revtree.cli.infer.ExtendedSchema;
-import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.FieldPath;
 import io.revtree.Violation;
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.SchemaExtender;
+import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.service.Outcome;
 import io.revtree.service.request.Edit;
@@ -29,15 +29,18 @@ final class TableInput implements ImportInput {
     }
 
     @Override
-    public ExtendedSchema schema(SchemaExtender extender, String path) { return extender.table(file, path); }
+    public ExtendedSchema schema(SchemaExtender extender, String path) {
+        return extender.table(file, path);
+    }
 
-@Override
-public Outcome put(String path, ImportTarget tree) {
+    @Override
+    public Outcome put(String path, ImportTarget tree) {
         TableImport rows = new TableImport(file, tree.state(), path);
         table = rows;
         rows.notes().forEach(this::note);
         List<Edit> edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));
-        rows.warnings().forEach(this::note);Outcome outcome = tree.write(edits);
+        rows.warnings().forEach(this::note);
+        Outcome outcome = tree.write(edits);
         if (outcome.isCommitted() || !outcome.changes().isEmpty()) {
             note(rows.summary());
         }

@@ -137,11 +137,11 @@ public interface Bridge {
     /** Prepares an {@linkplain ConfigBranch#upgradeSchema upgrade} to another schema than that of the root. */
     PreparedCommit prepareUpgrade(ConfigBranch branch, Schema newer, String message);
 
-/**
- * Begins a transaction whose commit also upgrades the schema. It is merged with the commits since its base, and refused if one of them
- * has changed the schema.
- */
-ConfigTransaction beginUpgrade(ConfigBranch branch, String base, Schema newer);
+    /**
+     * Begins a transaction whose commit also upgrades the schema. It is merged with the commits since its base, and refused if one of them
+     * has changed the schema.
+     */
+    ConfigTransaction beginUpgrade(ConfigBranch branch, String base, Schema newer);
 
     /** Returns differences with the values that a migration has dropped, as a watch tells them. No rewrite may lie between their states. */
     ConfigDiff unconverted(ConfigDiff diff);

@@ -1,6 +1,5 @@
 package io.revtree.internal.bridge;
 
-import io.revtree.internal.tree.node.ResolvedPath;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -11,6 +10,7 @@ import io.revtree.Schema;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.ResolvedPath;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,9 +44,12 @@ public final class PathDeclaration {
     }
 
     /** Returns a path as a schema spells it, or throws {@link io.revtree.NodeNotFoundException} if that has no such place. */
-public static ConfigPath canonicalPath(Schema schema, String path) { return ResolvedPath.of(Bridge.CORE.compiled(schema).root(), ConfigPath.parse(path)).spelled(); }
+    public static ConfigPath canonicalPath(Schema schema, String path) {
+        return ResolvedPath.of(Bridge.CORE.compiled(schema).root(), ConfigPath.parse(path))
+                .spelled();
+    }
 
-/** Returns whether a canonical path leads through a container without keys, so that it can come to name another node. */
+    /** Returns whether a canonical path leads through a container without keys, so that it can come to name another node. */
     public static boolean hasPosition(Schema schema, ConfigPath path) {
         return Stream.iterate(path, place -> !place.isRoot(), ConfigPath::above)
                 .anyMatch(place -> of(schema, place).field().form() == ChildField.Form.LISTED);

@@ -1,8 +1,5 @@
 package io.revtree.server.resource;
 
-import io.revtree.service.UpgradedState;
-import io.revtree.service.request.Write;
-import io.revtree.service.TreeState;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.revtree.Commit;
@@ -13,11 +10,14 @@ import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.ValueForm;
 import io.revtree.service.SchemaOutcome;
+import io.revtree.service.TreeState;
+import io.revtree.service.UpgradedState;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.SchemaWrite.FieldMove;
 import io.revtree.service.request.SchemaWrite.MigrationSteps;
 import io.revtree.service.request.SchemaWrite.ValueMapping;
+import io.revtree.service.request.Write;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -48,16 +48,21 @@ final class SchemaWriteResource {
     }
 
     private static SchemaWrite withEdits(SchemaWrite write, JsonPart body, TreeState head) {
-  if (body.member("edits") == null && body.member("base") == null) { return write; }
-  UpgradedState upgraded = UpgradedState.of(head, write.schema());
-  JsonPart list = body.required("edits");
-  Write edits = list.items().isEmpty() ? new Write.Edits(List.of(), List.of(), body.required("base").text())
-     : new JsonEdits(UpgradedState.codecOf(upgraded.schema()), upgraded).read(body);
-  if (!(edits instanceof Write.Edits single)) { throw list.refusal("edits that go with a schema take no pattern and no where; name each node"); }
-  return new SchemaWrite(write.schema(), write.migration(), single);
-}
+        if (body.member("edits") == null && body.member("base") == null) {
+            return write;
+        }
+        UpgradedState upgraded = UpgradedState.of(head, write.schema());
+        JsonPart list = body.required("edits");
+        Write edits = list.items().isEmpty()
+                ? new Write.Edits(List.of(), List.of(), body.required("base").text())
+                : new JsonEdits(UpgradedState.codecOf(upgraded.schema()), upgraded).read(body);
+        if (!(edits instanceof Write.Edits single)) {
+            throw list.refusal("edits that go with a schema take no pattern and no where; name each node");
+        }
+        return new SchemaWrite(write.schema(), write.migration(), single);
+    }
 
-private static Reply answer(HttpCall call, SchemaOutcome changed) {
+    private static Reply answer(HttpCall call, SchemaOutcome changed) {
         ValueForm form = ValueForm.of(call.request());
         Reply reply = Reply.object(out -> {
             call.json().members(out, changed.outcome());

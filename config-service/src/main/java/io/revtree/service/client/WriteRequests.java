@@ -1,6 +1,5 @@
 package io.revtree.service.client;
 
-import io.revtree.service.UpgradedState;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.revtree.MergeChoice;
@@ -9,6 +8,7 @@ import io.revtree.folder.Folder;
 import io.revtree.internal.bridge.SentSchemas;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.UpgradedState;
 import io.revtree.service.json.FolderJson;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.operation.WriteParameters;
@@ -70,7 +70,9 @@ record WriteRequests(JsonCodec codec) {
                     if (write.migration() != null) {
                         TreeJson.PLAIN.member(out, "migration", write.migration());
                     }
-if (write.edits() != null) { new WriteRequests(UpgradedState.codecOf(write.schema())).edits(out, write.edits()); }
+                    if (write.edits() != null) {
+                        new WriteRequests(UpgradedState.codecOf(write.schema())).edits(out, write.edits());
+                    }
                 }));
     }
 
@@ -133,12 +135,14 @@ if (write.edits() != null) { new WriteRequests(UpgradedState.codecOf(write.schem
             throw Write.tooManyEdits(edits.edits().size());
         }
         out.name("base").value(edits.base());
-        if (!edits.conditions().isEmpty()) { out.name("require").beginArray();
-        for (Condition condition : edits.conditions()) {
-            condition(out.beginObject(), condition);
-            out.endObject();
+        if (!edits.conditions().isEmpty()) {
+            out.name("require").beginArray();
+            for (Condition condition : edits.conditions()) {
+                condition(out.beginObject(), condition);
+                out.endObject();
+            }
+            out.endArray();
         }
-        out.endArray(); }
         out.name("edits").beginArray();
         for (Edit edit : edits.edits()) {
             edit(out.beginObject().name("path").value(edit.path()), edit);

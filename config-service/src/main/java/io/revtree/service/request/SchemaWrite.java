@@ -16,13 +16,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record SchemaWrite(Schema schema, @Nullable MigrationSteps migration, Write.@Nullable Edits edits) {
 
-/** Refuses edits that cannot go with the schema. */
-public SchemaWrite {
-  if (edits != null && (migration != null || edits.base() == null)) { throw RequestException.malformed("edits need base, the commit whose schema is extended, and cannot go with a migration"); }
-}
+    /** Refuses edits that cannot go with the schema. */
+    public SchemaWrite {
+        if (edits != null && (migration != null || edits.base() == null)) {
+            throw RequestException.malformed(
+                    "edits need base, the commit whose schema is extended, and cannot go with a migration");
+        }
+    }
 
-/** Creates a request without edits. */
-public SchemaWrite(Schema schema, @Nullable MigrationSteps migration) { this(schema, migration, null); }
+    /** Creates a request without edits. */
+    public SchemaWrite(Schema schema, @Nullable MigrationSteps migration) {
+        this(schema, migration, null);
+    }
 
     /**
      * The steps of a migration that do not follow from the two schemas. They name fields as the stored schema does.

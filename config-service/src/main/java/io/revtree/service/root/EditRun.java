@@ -1,7 +1,5 @@
 package io.revtree.service.root;
 
-import io.revtree.service.UpgradedState;
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -12,6 +10,7 @@ import io.revtree.Schema;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.UpgradedState;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The conditions and edits of one request, made in a transaction. Each try of the commit runs them again. */
 final class EditRun implements Consumer<ConfigTransaction> {
@@ -31,8 +31,8 @@ final class EditRun implements Consumer<ConfigTransaction> {
     private final Function<Descriptor, Schema> schemaOf;
     private final JsonCodec codec;
 
-/** The schema that is stored with the edits, and spells their paths; null for that of the head. */
-private @Nullable Schema upgraded;
+    /** The schema that is stored with the edits, and spells their paths; null for that of the head. */
+    private @Nullable Schema upgraded;
 
     /** The nodes that the transaction lists. A put keeps what is hidden of a child; an add would find it there. */
     private final Region visible;
@@ -59,13 +59,13 @@ private @Nullable Schema upgraded;
     }
 
     /** Returns the run of an admin's edits that have the types of a newer schema. */
-static EditRun ofUpgrade(Write.Edits request, ConfigSnapshot head, Schema upgraded) {
-  EditRun run = new EditRun(request, head, type -> upgraded, UpgradedState.codecOf(upgraded), Region.ALL);
-  run.upgraded = upgraded;
-  return run;
-}
+    static EditRun ofUpgrade(Write.Edits request, ConfigSnapshot head, Schema upgraded) {
+        EditRun run = new EditRun(request, head, type -> upgraded, UpgradedState.codecOf(upgraded), Region.ALL);
+        run.upgraded = upgraded;
+        return run;
+    }
 
-@Override
+    @Override
     public void accept(ConfigTransaction transaction) {
         if (!request.conditions().isEmpty()) {
             ConditionCheck check = new ConditionCheck(transaction, head, request.edits());
@@ -135,7 +135,8 @@ static EditRun ofUpgrade(Write.Edits request, ConfigSnapshot head, Schema upgrad
         try (Stream<String> found = isListed ? transaction.keys(path) : Stream.empty()) {
             present = found.toList();
         }
-        ConfigPath container = upgraded == null ? head.canonicalPath(path) : PathDeclaration.canonicalPath(upgraded, path);
+        ConfigPath container =
+                upgraded == null ? head.canonicalPath(path) : PathDeclaration.canonicalPath(upgraded, path);
         Map<String, Message> wanted = byKey(container, children);
         // Backwards, because removing a child without a key moves those behind it.
         for (int i = present.size() - 1; i >= 0; i--) {
@@ -145,7 +146,8 @@ static EditRun ofUpgrade(Write.Edits request, ConfigSnapshot head, Schema upgrad
         }
         Set<String> existing = Set.copyOf(present);
         Bridge.CORE.editEach(transaction, wanted.entrySet(), (child, target) -> {
-            if (existing.contains(child.getKey()) || (visible != Region.ALL && visible.extent(head, path) != Region.Extent.ALL)) {
+            if (existing.contains(child.getKey())
+                    || (visible != Region.ALL && visible.extent(head, path) != Region.Extent.ALL)) {
                 target.put(container.with(child.getKey()).toString(), child.getValue());
             } else {
                 target.add(path, child.getValue());
@@ -158,7 +160,8 @@ static EditRun ofUpgrade(Write.Edits request, ConfigSnapshot head, Schema upgrad
         if (children.isEmpty()) {
             return byKey;
         }
-        PathDeclaration field = PathDeclaration.of(upgraded != null ? upgraded : schemaOf.apply(head.get("/").getDescriptorForType()), container);
+        PathDeclaration field = PathDeclaration.of(
+                upgraded != null ? upgraded : schemaOf.apply(head.get("/").getDescriptorForType()), container);
         for (Message child : children) {
             String key = field.keyOf(child, byKey.size(), container.toString());
             if (byKey.putIfAbsent(key, child) != null) {

@@ -1,12 +1,11 @@
 package io.revtree.service.root;
 
-import io.revtree.service.request.Write;
-import io.revtree.ConfigTransaction;
 import io.revtree.Commit;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
 import io.revtree.Migration;
 import io.revtree.PreparedCommit;
 import io.revtree.PreparedMigration;
@@ -25,6 +24,7 @@ import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.SchemaWrite.FieldMove;
 import io.revtree.service.request.SchemaWrite.MigrationSteps;
 import io.revtree.service.request.SchemaWrite.ValueMapping;
+import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -83,11 +83,14 @@ final class SchemaCommit {
             result = stored.upgradedTo(write.schema());
             String message = Objects.requireNonNullElse(options.message(), "schema");
             Write.Edits edits = write.edits();
-if (edits == null) { return end.apply(Bridge.CORE.prepareUpgrade(target, write.schema(), message), options); }
-try (ConfigTransaction transaction = Bridge.CORE.beginUpgrade(target, Objects.requireNonNull(edits.base()), write.schema())) {
-  EditRun.ofUpgrade(edits, target.refresh(), result).accept(transaction);
-  return end.apply(transaction, options);
-}
+            if (edits == null) {
+                return end.apply(Bridge.CORE.prepareUpgrade(target, write.schema(), message), options);
+            }
+            try (ConfigTransaction transaction =
+                    Bridge.CORE.beginUpgrade(target, Objects.requireNonNull(edits.base()), write.schema())) {
+                EditRun.ofUpgrade(edits, target.refresh(), result).accept(transaction);
+                return end.apply(transaction, options);
+            }
         }
         PreparedMigration prepared = target.prepareMigration(migration(steps), progress);
         result = prepared.schema();

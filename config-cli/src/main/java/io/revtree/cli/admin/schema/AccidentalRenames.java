@@ -1,20 +1,21 @@
 package io.revtree.cli.admin.schema;
 
-import io.revtree.service.request.SchemaWrite.FieldMove;
-import io.revtree.service.request.SchemaWrite.MigrationSteps;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.proto.InferenceStamp;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
-import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.Schema;
-import java.util.HashSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.Set;
+import io.revtree.Schema;
+import io.revtree.cli.proto.InferenceStamp;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.request.SchemaWrite.FieldMove;
+import io.revtree.service.request.SchemaWrite.MigrationSteps;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** The refusal of a schema that would show stored values under the names of other fields, because it was inferred anew. Used once. */
 final class AccidentalRenames {
     private final boolean isInferred;
@@ -22,23 +23,32 @@ final class AccidentalRenames {
     private final Set<List<Descriptor>> visited = new HashSet<>();
     private final List<String> renames = new ArrayList<>();
 
-    private AccidentalRenames(boolean isInferred, @Nullable MigrationSteps steps) { this.isInferred = isInferred; this.steps = steps; }
+    private AccidentalRenames(boolean isInferred, @Nullable MigrationSteps steps) {
+        this.isInferred = isInferred;
+        this.steps = steps;
+    }
 
     /** @param steps those of a migration; null for an upgrade */
     static void refuse(Schema stored, Schema newer, List<Path> files, @Nullable MigrationSteps steps) {
         AccidentalRenames search = new AccidentalRenames(files.stream().anyMatch(InferenceStamp::isIn), steps);
         search.compare(stored.root(), newer.root());
         if (!search.renames.isEmpty()) {
-            throw new CommandFault("the new schema numbers its fields anew, so stored values would move from " + SecretNotes.some(search.renames)
-                + ". For new files, use revtree import --extend or infer --extend. To rename a field, change its name in the text that revtree schema prints");
+            throw new CommandFault(
+                    "the new schema numbers its fields anew, so stored values would move from "
+                            + SecretNotes.some(search.renames)
+                            + ". For new files, use revtree import --extend or infer --extend. To rename a field, change its name in the text that revtree schema prints");
         }
     }
 
     private void compare(Descriptor older, Descriptor newer) {
-        if (!visited.add(List.of(older, newer))) { return; }
+        if (!visited.add(List.of(older, newer))) {
+            return;
+        }
         for (FieldDescriptor was : older.getFields()) {
             FieldDescriptor now = successor(was, newer);
-            if (now == null || hasStep(was)) { continue; }
+            if (now == null || hasStep(was)) {
+                continue;
+            }
             if (!nameInFiles(was).equals(nameInFiles(now)) && (isInferred || hasShifted(was, now))) {
                 renames.add(older.getName() + "." + nameInFiles(was) + " to " + nameInFiles(now));
             } else if (isPairedByFields(was) && isPairedByFields(now) && was.isMapField() == now.isMapField()) {
@@ -56,24 +66,33 @@ final class AccidentalRenames {
 
     /** Recognises an inferred schema without a stamp: names without Latin letters become field, field_2 and so on. */
     private static boolean hasShifted(FieldDescriptor was, FieldDescriptor now) {
-        return was.toProto().hasJsonName() && was.getName().equals(now.getName()) && now.getContainingType().getFields().stream()
-             .anyMatch(other -> nameInFiles(other).equals(nameInFiles(was)) && stem(other).equals(stem(was)));
+        return was.toProto().hasJsonName()
+                && was.getName().equals(now.getName())
+                && now.getContainingType().getFields().stream()
+                        .anyMatch(other -> nameInFiles(other).equals(nameInFiles(was))
+                                && stem(other).equals(stem(was)));
     }
 
-    private static String stem(FieldDescriptor field) { return field.getName().replaceFirst("_\\d+$", ""); }
+    private static String stem(FieldDescriptor field) {
+        return field.getName().replaceFirst("_\\d+$", "");
+    }
 
     /** A migration converts free JSON by its names. */
     private boolean isPairedByFields(FieldDescriptor field) {
-        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && (steps == null || JsonCodec.hasFieldsAsMembers(field.getMessageType()));
+        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                && (steps == null || JsonCodec.hasFieldsAsMembers(field.getMessageType()));
     }
 
     private boolean hasStep(FieldDescriptor field) {
-        return steps != null && Stream.concat(steps.drops().stream(), steps.moves().stream().map(FieldMove::field))
-            .anyMatch(name -> ("." + field.getFullName()).endsWith("." + name));
+        return steps != null
+                && Stream.concat(steps.drops().stream(), steps.moves().stream().map(FieldMove::field))
+                        .anyMatch(name -> ("." + field.getFullName()).endsWith("." + name));
     }
 
     /** Compilers add the default JSON name, and stored files lack it, so only another one counts. */
     private static String nameInFiles(FieldDescriptor field) {
-        return field.getJsonName().equalsIgnoreCase(field.getName().replace("_", "")) ? field.getName() : field.getJsonName();
+        return field.getJsonName().equalsIgnoreCase(field.getName().replace("_", ""))
+                ? field.getName()
+                : field.getJsonName();
     }
 }

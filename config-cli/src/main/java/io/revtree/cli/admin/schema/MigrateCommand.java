@@ -107,7 +107,7 @@ public final class MigrateCommand extends ServiceCommand {
                 throw new CommandFault(doubt);
             });
             AccidentalRenames.refuse(stored, newer, files, steps);
-if (stored.sealingKey() == null) {
+            if (stored.sealingKey() == null) {
                 change.secrets.checkKeyOf(newer);
             }
             change.noteIdle(stored, newer, this::note);

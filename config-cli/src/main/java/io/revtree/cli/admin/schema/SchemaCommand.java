@@ -245,7 +245,7 @@ public final class SchemaCommand extends ServiceCommand {
         Schema stored = stored();
         Schema newer = change.compile(stored, files, null, terminal(), this::note);
         AccidentalRenames.refuse(stored, newer, files, null);
-Schema result = stored.upgradedTo(newer);
+        Schema result = stored.upgradedTo(newer);
         change.secrets.checkKeyOf(result);
         SecretNotes sealing = new SecretNotes(stored, result);
         try (TreeConnection tree = open(stored)) {

@@ -1,8 +1,8 @@
 package io.revtree.cli.admin.schema;
 
-import io.revtree.cli.proto.SealWithFile;
 import io.revtree.Keyring;
 import io.revtree.Schema;
+import io.revtree.cli.proto.SealWithFile;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.service.text.Text;

@@ -26,12 +26,19 @@ public final class FileSecrets {
         Tree trimmed = secrets.replaced(files, secrets.changes(null, files), EditSealer::trimmed);
         UnquotedSecrets.refuseNew(secrets, head, trimmed);
         List<SecretValue> plain = new ArrayList<>(having(SecretValue.State.PLAIN, values(secrets, trimmed), secrets));
-if (plain.stream().anyMatch(SecretValue::isPlainScalar)) {
-  // An earlier release can have left numbers plain, and an export has them.
-  plain.removeAll(values(secrets, head).stream().filter(SecretValue::isPlainScalar).collect(Collectors.toSet()));
-}
-refuse(plain, "the files have plain secrets", "replace each by the text that revtree seal PATH FIELD prints"
- + (plain.stream().anyMatch(SecretValue::isPlainScalar) ? "; a number or a bool keeps its type if you store it with revtree set, and export the file again" : ""));
+        if (plain.stream().anyMatch(SecretValue::isPlainScalar)) {
+            // An earlier release can have left numbers plain, and an export has them.
+            plain.removeAll(values(secrets, head).stream()
+                    .filter(SecretValue::isPlainScalar)
+                    .collect(Collectors.toSet()));
+        }
+        refuse(
+                plain,
+                "the files have plain secrets",
+                "replace each by the text that revtree seal PATH FIELD prints"
+                        + (plain.stream().anyMatch(SecretValue::isPlainScalar)
+                                ? "; a number or a bool keeps its type if you store it with revtree set, and export the file again"
+                                : ""));
         return trimmed;
     }
 

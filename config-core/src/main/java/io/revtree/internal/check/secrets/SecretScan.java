@@ -1,10 +1,10 @@
 package io.revtree.internal.check.secrets;
 
-import com.google.protobuf.Value;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.Value;
 import com.google.protobuf.WireFormat;
 import io.revtree.CorruptObjectException;
 import io.revtree.LimitExceededException;
@@ -111,11 +111,11 @@ final class SecretScan {
             return any(from, to, path, isSecret, depth);
         }
         ByteString scalar = isSecret && type.getFullName().equals(FREE_VALUE) ? scalarOfValue(from, to) : null;
-if (scalar != null) {
-  ByteString changed = changed(Kind.FREE, scalar, path.field(Value.STRING_VALUE_FIELD_NUMBER, null));
-  return changed == null ? null : SecretScalars.encoded(changed);
-}
-Map<Integer, Integer> counts = new HashMap<>(0);
+        if (scalar != null) {
+            ByteString changed = changed(Kind.FREE, scalar, path.field(Value.STRING_VALUE_FIELD_NUMBER, null));
+            return changed == null ? null : SecretScalars.encoded(changed);
+        }
+        Map<Integer, Integer> counts = new HashMap<>(0);
         return fields(from, to, path, isSecret, cursor -> {
             FieldDescriptor field = type.findFieldByNumber(cursor.number());
             boolean canHoldText = cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED
@@ -142,19 +142,22 @@ Map<Integer, Integer> counts = new HashMap<>(0);
     }
 
     /** Returns the content of a Value if it is sealed as one secret; else null. */
-private @Nullable ByteString scalarOfValue(int from, int to) {
-  WireCursor cursor = new WireCursor(own, from, to);
-  try {
-    if (cursor.next() && cursor.number() == Value.STRING_VALUE_FIELD_NUMBER && cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED && cursor.end() == to) {
-      return UnsafeByteOperations.unsafeWrap(own, cursor.from(), to - cursor.from());
+    private @Nullable ByteString scalarOfValue(int from, int to) {
+        WireCursor cursor = new WireCursor(own, from, to);
+        try {
+            if (cursor.next()
+                    && cursor.number() == Value.STRING_VALUE_FIELD_NUMBER
+                    && cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED
+                    && cursor.end() == to) {
+                return UnsafeByteOperations.unsafeWrap(own, cursor.from(), to - cursor.from());
+            }
+        } catch (CorruptObjectException e) {
+            // fields() meets the same damage
+        }
+        return secrets.sealsScalars() ? SecretScalars.of(own, from, to) : null;
     }
-  } catch (CorruptObjectException e) {
-    // fields() meets the same damage
-  }
-  return secrets.sealsScalars() ? SecretScalars.of(own, from, to) : null;
-}
 
-private static boolean holdsBytes(FieldDescriptor field, WireCursor cursor) {
+    private static boolean holdsBytes(FieldDescriptor field, WireCursor cursor) {
         return switch (field.getType()) {
             case STRING, BYTES, MESSAGE -> cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED;
             case GROUP -> cursor.wireType() == WireFormat.WIRETYPE_START_GROUP;
@@ -171,14 +174,19 @@ private static boolean holdsBytes(FieldDescriptor field, WireCursor cursor) {
         return isSecret ? secret(kind, cursor.from(), cursor.end(), path) : null;
     }
 
-private byte @Nullable [] secret(Kind kind, int from, int to, SecretPath path) {
- ByteString changed = changed(kind, UnsafeByteOperations.unsafeWrap(own, from, to - from), path);
- return changed == null ? null : changed.toByteArray(); }
+    private byte @Nullable [] secret(Kind kind, int from, int to, SecretPath path) {
+        ByteString changed = changed(kind, UnsafeByteOperations.unsafeWrap(own, from, to - from), path);
+        return changed == null ? null : changed.toByteArray();
+    }
 
-private @Nullable ByteString changed(Kind kind, ByteString bytes, SecretPath path) {
- if (bytes.isEmpty() || unquoted != null) { return null; }
- ByteString changed = change.apply(new SecretValue(place, path.fieldPath(), counted(path.context(place)), kind, bytes));
- return changed.equals(bytes) ? null : changed; }
+    private @Nullable ByteString changed(Kind kind, ByteString bytes, SecretPath path) {
+        if (bytes.isEmpty() || unquoted != null) {
+            return null;
+        }
+        ByteString changed =
+                change.apply(new SecretValue(place, path.fieldPath(), counted(path.context(place)), kind, bytes));
+        return changed.equals(bytes) ? null : changed;
+    }
 
     private ByteString counted(ByteString context) {
         contextBytes += context.size();

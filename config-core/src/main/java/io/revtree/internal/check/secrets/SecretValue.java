@@ -26,8 +26,8 @@ public record SecretValue(LazyPath place, FieldPath field, ByteString context, K
     public enum Kind {
         STRING,
         BYTES,
-/** The text of a Value, or one of the {@link SecretScalars}. */
-FREE,
+        /** The text of a Value, or one of the {@link SecretScalars}. */
+        FREE,
         /** An unknown field, or the content of an Any that the schema cannot read, so that its secrets cannot be found. */
         UNREADABLE
     }
@@ -75,13 +75,22 @@ FREE,
             return null;
         }
         // Anybody can encrypt any bytes, and these must not make the whole node unreadable.
-        return value.isEmpty() || !canHold(value) ? null : value; }
+        return value.isEmpty() || !canHold(value) ? null : value;
+    }
 
-/** Returns whether the type of this place has a plain value. */
-boolean canHold(ByteString plain) { return switch (kind) { case STRING -> plain.isValidUtf8(); case FREE -> plain.isValidUtf8() || SecretScalars.isOne(plain); case BYTES, UNREADABLE -> true; }; }
+    /** Returns whether the type of this place has a plain value. */
+    boolean canHold(ByteString plain) {
+        return switch (kind) {
+            case STRING -> plain.isValidUtf8();
+            case FREE -> plain.isValidUtf8() || SecretScalars.isOne(plain);
+            case BYTES, UNREADABLE -> true;
+        };
+    }
 
-/** Returns whether this is a number or a bool that is not sealed. */
-boolean isPlainScalar() { return kind == Kind.FREE && SecretScalars.isOne(bytes); }
+    /** Returns whether this is a number or a bool that is not sealed. */
+    boolean isPlainScalar() {
+        return kind == Kind.FREE && SecretScalars.isOne(bytes);
+    }
 
     /** Returns why a sealed text cannot be revealed, with the remedy. */
     String whyHidden(@Nullable Keyring keys) {

@@ -1,11 +1,11 @@
 package io.revtree.internal.check.secrets;
 
-import io.revtree.internal.proto.json.FreeJson;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Keyring;
 import io.revtree.SecretException;
+import io.revtree.internal.proto.json.FreeJson;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
@@ -49,7 +49,7 @@ public final class TreeSecrets {
     private final MarkedFields marked;
     private final Map<String, Descriptor> packedTypes = new HashMap<>();
     private final NodeWalk walk;
-private final boolean sealsScalars;
+    private final boolean sealsScalars;
     private final @Nullable String keyId;
     private volatile SecretCipher.@Nullable Encrypter encrypter;
 
@@ -59,7 +59,7 @@ private final boolean sealsScalars;
         this.schema = schema;
         this.context = context;
         this.rules = rules;
-this.sealsScalars = schema.root().descriptor().getFields().stream().anyMatch(FreeJson::hasPlainSpelling);
+        this.sealsScalars = schema.root().descriptor().getFields().stream().anyMatch(FreeJson::hasPlainSpelling);
         this.marked = new MarkedFields(schema.root(), schema.secretFields());
         this.walk = new NodeWalk(context.rootType(), marked::canBeIn);
         schema.root()
@@ -85,9 +85,11 @@ this.sealsScalars = schema.root().descriptor().getFields().stream().anyMatch(Fre
     }
 
     /** Returns whether numbers and bools in free JSON are sealed. Other schemas have them refused, as {@link UnquotedSecrets}. */
-boolean sealsScalars() { return sealsScalars; }
+    boolean sealsScalars() {
+        return sealsScalars;
+    }
 
-boolean isMarked(FieldDescriptor field) {
+    boolean isMarked(FieldDescriptor field) {
         return schema.secretFields().contains(field.getFullName());
     }
 

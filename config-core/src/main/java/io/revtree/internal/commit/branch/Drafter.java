@@ -1,6 +1,5 @@
 package io.revtree.internal.commit.branch;
 
-import io.revtree.internal.check.secrets.ConvertedSecrets;
 import io.revtree.ChangeId;
 import io.revtree.ConfigPreview;
 import io.revtree.DeadlineException;
@@ -15,6 +14,7 @@ import io.revtree.internal.check.gate.RemovedFieldCheck;
 import io.revtree.internal.check.gate.SecretCheck;
 import io.revtree.internal.check.gate.UnstoredFieldCheck;
 import io.revtree.internal.check.hooks.TimeLimit;
+import io.revtree.internal.check.secrets.ConvertedSecrets;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.SkipChain;
@@ -349,10 +349,12 @@ final class Drafter {
             }
         }
         TreeSecrets older = repository.secrets().of(parent.schema());
-boolean converts = ConvertedSecrets.areBetween(older, secrets);
-if (converts) { info.sealing().noteSource(older, base.tree()); }
-tree = new ConvertedSecrets(secrets, info.sealing()).sealed(converts ? null : before, tree);
-SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
+        boolean converts = ConvertedSecrets.areBetween(older, secrets);
+        if (converts) {
+            info.sealing().noteSource(older, base.tree());
+        }
+        tree = new ConvertedSecrets(secrets, info.sealing()).sealed(converts ? null : before, tree);
+        SecretCheck.Result sealed = new SecretCheck(secrets, info.sealing(), info.leniency())
                 .of(
                         parent.schema(),
                         repository.schemas().read(parent.schema()),

@@ -141,9 +141,12 @@ public record BranchWriter(Repository repository, Branch branch, CommitKeys keys
     }
 
     /** Returns this writer for commits that change only the schema and the sealing of values, and so make no target due. */
-BranchWriter upgrading() { return new BranchWriter(repository, branch, keys, message -> infos.apply(message).in(CommitObject.upgradeTransaction())); }
+    BranchWriter upgrading() {
+        return new BranchWriter(
+                repository, branch, keys, message -> infos.apply(message).in(CommitObject.upgradeTransaction()));
+    }
 
-/** Returns this writer for commits that take another one back. */
+    /** Returns this writer for commits that take another one back. */
     BranchWriter takingBack() {
         return new BranchWriter(repository, branch, keys, message -> {
             CommitInfo info = infos.apply(message);

@@ -1,6 +1,5 @@
 package io.revtree.internal.commit.write;
 
-import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.Commit;
 import io.revtree.CommitOutcome;
 import io.revtree.ConfigPath;
@@ -17,6 +16,7 @@ import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.evolution.SchemaMigration;
+import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.RemovedField;
@@ -95,9 +95,12 @@ public final class MigrationCommit implements PreparedCommit {
     public List<String> warnings() {
         Conversion next = planned(newestHead());
         List<String> warnings = new ArrayList<>(next.decision.warnings());
-        if (!next.marked().isEmpty()) { warnings.add("history, tags and backups keep any plain values of " + SchemaProblems.firstOf(next.marked())
- + "; change the secrets among them where they are used, and see docs/operations/removing-secrets.md"); }
-List<String> moved = next.plan.olderNames().entrySet().stream()
+        if (!next.marked().isEmpty()) {
+            warnings.add(
+                    "history, tags and backups keep any plain values of " + SchemaProblems.firstOf(next.marked())
+                            + "; change the secrets among them where they are used, and see docs/operations/removing-secrets.md");
+        }
+        List<String> moved = next.plan.olderNames().entrySet().stream()
                 .filter(freed -> freed.getKey().isMoved())
                 .map(Map.Entry::getValue)
                 .distinct()
@@ -145,8 +148,8 @@ List<String> moved = next.plan.olderNames().entrySet().stream()
         BranchHead newest = newestHead();
         Conversion ahead = converted(newest);
         BranchUpdate unused = ahead.update(newest); // refuses while nobody waits
-        CommitOutcome outcome = ahead.writer().commit(
-                        ahead.message(), head -> converted(head).update(head))
+        CommitOutcome outcome = ahead.writer()
+                .commit(ahead.message(), head -> converted(head).update(head))
                 .outcome();
         last = null;
         if (!ahead.schema.equals(ahead.older)) {
@@ -271,12 +274,17 @@ List<String> moved = next.plan.olderNames().entrySet().stream()
         }
 
         /** Returns the full names of the stored fields that become secrets. */
-List<String> marked() { return SecretComparison.changes(repository.schemas().read(older), plan.result()).marked(); }
+        List<String> marked() {
+            return SecretComparison.changes(repository.schemas().read(older), plan.result())
+                    .marked();
+        }
 
-/** New marks without a step are an ordinary upgrade. */
-BranchWriter writer() { return plan.steps().described().isEmpty() && !marked().isEmpty() ? writer.upgrading() : writer; }
+        /** New marks without a step are an ordinary upgrade. */
+        BranchWriter writer() {
+            return plan.steps().described().isEmpty() && !marked().isEmpty() ? writer.upgrading() : writer;
+        }
 
-String message() {
+        String message() {
             String steps = plan.steps().described();
             String subject = decision.names().isEmpty()
                     ? "migrate"

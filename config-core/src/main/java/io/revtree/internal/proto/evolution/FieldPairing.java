@@ -1,13 +1,13 @@
 package io.revtree.internal.proto.evolution;
 
-import io.revtree.internal.proto.json.FreeJson;
-import io.revtree.internal.proto.json.JsonCodec;
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.proto.json.FreeJson;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.option.SchemaTypes;
 import io.revtree.internal.proto.schema.TreeSchema;
 import java.util.ArrayList;
@@ -50,24 +50,33 @@ final class FieldPairing {
         }
 
         /** Returns whether the two types have different shapes for the same JSON, so that their fields cannot be paired. */
-boolean isThroughJson() {
-    FieldDescriptor was = source();
-    FieldDescriptor now = target();
-    if (!FreeJson.isTypeOf(was) && !FreeJson.isTypeOf(now)) {
-        return (isObject(was) && now.isMapField()) || (was.isMapField() && isObject(now));
-    }
-    if (!typeName(was).equals(typeName(now))) { return true; }
-    // A file keeps its list. In other schemas, a list of one becomes its element, as for any type.
-    return was.isRepeated() && !now.isRepeated() && FreeJson.hasPlainSpelling(now) && !typeName(now).equals("google.protobuf.Struct");
-}
+        boolean isThroughJson() {
+            FieldDescriptor was = source();
+            FieldDescriptor now = target();
+            if (!FreeJson.isTypeOf(was) && !FreeJson.isTypeOf(now)) {
+                return (isObject(was) && now.isMapField()) || (was.isMapField() && isObject(now));
+            }
+            if (!typeName(was).equals(typeName(now))) {
+                return true;
+            }
+            // A file keeps its list. In other schemas, a list of one becomes its element, as for any type.
+            return was.isRepeated()
+                    && !now.isRepeated()
+                    && FreeJson.hasPlainSpelling(now)
+                    && !typeName(now).equals("google.protobuf.Struct");
+        }
 
-private static String typeName(FieldDescriptor field) { return SchemaTypes.isMessage(field) ? field.getMessageType().getFullName() : ""; }
+        private static String typeName(FieldDescriptor field) {
+            return SchemaTypes.isMessage(field) ? field.getMessageType().getFullName() : "";
+        }
 
-private static boolean isObject(FieldDescriptor field) {
-    return !field.isRepeated() && SchemaTypes.isMessage(field) && JsonCodec.hasFieldsAsMembers(field.getMessageType());
-}
+        private static boolean isObject(FieldDescriptor field) {
+            return !field.isRepeated()
+                    && SchemaTypes.isMessage(field)
+                    && JsonCodec.hasFieldsAsMembers(field.getMessageType());
+        }
 
-/** Returns the types of the values; null unless both are messages whose fields are paired. */
+        /** Returns the types of the values; null unless both are messages whose fields are paired. */
         @Nullable
         Versions messages() {
             return SchemaTypes.isMessage(source()) && SchemaTypes.isMessage(target()) && !isThroughJson()
@@ -178,7 +187,8 @@ private static boolean isObject(FieldDescriptor field) {
         boolean isRenamed = numbered != null
                 && (namesake == null || drops.contains(namesake))
                 && numbered.getType() == field.getType()
-                && numbered.isRepeated() == field.isRepeated() && !new Link(List.of(field), List.of(numbered)).isThroughJson();
+                && numbered.isRepeated() == field.isRepeated()
+                && !new Link(List.of(field), List.of(numbered)).isThroughJson();
         return named == null && isRenamed ? numbered : named;
     }
 

@@ -1,10 +1,5 @@
 package io.revtree.internal.proto.evolution;
 
-import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Packed;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -14,6 +9,11 @@ import io.revtree.internal.proto.evolution.FieldPairing.Link;
 import io.revtree.internal.proto.evolution.FieldPairing.Versions;
 import io.revtree.internal.proto.option.SchemaTypes;
 import io.revtree.internal.proto.option.SecretMarks;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Packed;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -61,7 +61,8 @@ final class RewritePlan {
         pairing.allLinks().forEach(link -> {
             FieldDescriptor field = link.source();
             FieldDescriptor named = maps.getOrDefault(field.getContainingType(), field);
-            boolean isMappable = (!field.isMapField() || link.isThroughJson()) && (named == field || field.getNumber() == 2);
+            boolean isMappable =
+                    (!field.isMapField() || link.isThroughJson()) && (named == field || field.getNumber() == 2);
             Step step = isStored(link) && (link.isThroughJson() || checkKinds(link))
                     ? StepPlan.of(
                             link,
@@ -129,8 +130,9 @@ final class RewritePlan {
             } else if (was == null || now == null || was.form() != now.form()) {
                 problems.add(name + " is " + kind(was) + " and would become " + kind(now)
                         + ", which a migration cannot do." + RECIPES);
-            } else if (link.isThroughJson()) { problems.add(name + " has children, so it cannot become free JSON, or cease to be." + RECIPES);
-} else if (!link.keepsNumber()) {
+            } else if (link.isThroughJson()) {
+                problems.add(name + " has children, so it cannot become free JSON, or cease to be." + RECIPES);
+            } else if (!link.keepsNumber()) {
                 problems.add(name + " has children, so it must keep the number " + was.number());
             } else if (!was.key().isSameAs(now.key()) || changesKey(was, now)) {
                 problems.add(name + " would get another key, or its key other values, which a migration cannot do."
@@ -260,15 +262,18 @@ final class RewritePlan {
     }
 
     /**
- * Refuses a step that would unseal a value, or move one into or out of a secret. A sealed text is bound to the numbers of its fields, but not
- * to a position. Only the texts that go through JSON are sealed anew.
- */
+     * Refuses a step that would unseal a value, or move one into or out of a secret. A sealed text is bound to the numbers of its fields, but not
+     * to a position. Only the texts that go through JSON are sealed anew.
+     */
     void checkSecrets(TreeSchema result) {
         Predicate<FieldDescriptor> before = SecretComparison.canHoldSecrets(older);
         Predicate<FieldDescriptor> after = SecretComparison.canHoldSecrets(result);
         pairing.allLinks()
                 .filter(link -> older.secretFields().contains(link.source().getFullName())
-                        != result.secretFields().contains(link.target().getFullName())) .filter(link -> !link.keepsNumber() || older.secretFields().contains(link.target().getFullName()) || older.secretFields().contains(link.source().getFullName()))
+                        != result.secretFields().contains(link.target().getFullName()))
+                .filter(link -> !link.keepsNumber()
+                        || older.secretFields().contains(link.target().getFullName())
+                        || older.secretFields().contains(link.source().getFullName()))
                 .forEach(link -> problems.add("only one of " + link.source().getFullName() + " and its new field "
                         + link.target().getFullName()
                         + " is a secret, and a migration never seals a moved value, and unseals none; mark them alike first,"
@@ -278,12 +283,17 @@ final class RewritePlan {
                     && link.source().getType() == link.target().getType()
                     && step.getMappingsCount() == 0;
             boolean hasSecrets = before.test(link.source());
-boolean isSealable = link.keepsNumber() && step.getMappingsCount() == 0 && (link.isThroughJson() || !hasSecrets);
-if (link.isThroughJson() && hasSecrets && !after.test(link.target())) {
-  problems.add(step.getField() + " holds secrets, and its new type does not; give the new field the option (revtree.secret) = true");
-} else if (!keepsTexts && !isSealable && (hasSecrets || after.test(link.target()))) { problems.add(step.getField()
-+ " holds secrets before or after the migration, which never seals a moved or mapped value, and unseals none;"
-+ " keep its number and type, or add a new field, set the secrets there, and drop the old one"); }
+            boolean isSealable =
+                    link.keepsNumber() && step.getMappingsCount() == 0 && (link.isThroughJson() || !hasSecrets);
+            if (link.isThroughJson() && hasSecrets && !after.test(link.target())) {
+                problems.add(
+                        step.getField()
+                                + " holds secrets, and its new type does not; give the new field the option (revtree.secret) = true");
+            } else if (!keepsTexts && !isSealable && (hasSecrets || after.test(link.target()))) {
+                problems.add(step.getField()
+                        + " holds secrets before or after the migration, which never seals a moved or mapped value, and unseals none;"
+                        + " keep its number and type, or add a new field, set the secrets there, and drop the old one");
+            }
         });
         refuse();
     }

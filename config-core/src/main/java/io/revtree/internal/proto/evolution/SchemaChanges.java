@@ -49,7 +49,8 @@ public final class SchemaChanges extends SchemaWalk {
 
     private final boolean isAcrossRewrite;
 
-private SchemaChanges(TreeSchema older, TreeSchema newer) { isAcrossRewrite = older.migrations().era() != newer.migrations().era();
+    private SchemaChanges(TreeSchema older, TreeSchema newer) {
+        isAcrossRewrite = older.migrations().era() != newer.migrations().era();
         before = SchemaFiles.messages(older.files());
         after = SchemaFiles.messages(newer.files());
         ruled = older.hasRules() ? older.options.rules().places(older.types).collect(Collectors.toSet()) : Set.of();
@@ -209,7 +210,7 @@ private SchemaChanges(TreeSchema older, TreeSchema newer) { isAcrossRewrite = ol
             add("~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
         }
         boolean isThroughJson = isAcrossRewrite && new FieldPairing.Link(List.of(was), List.of(now)).isThroughJson();
-if (isThroughJson || !shape(was, before).equals(shape(now, after))) {
+        if (isThroughJson || !shape(was, before).equals(shape(now, after))) {
             // A rule does not hold for an optional field that is unset, nor for a field that is not stored.
             boolean weakens = ruled.contains(was);
             lines.add(new SchemaChange(
@@ -218,7 +219,9 @@ if (isThroughJson || !shape(was, before).equals(shape(now, after))) {
         FieldDescriptorProto declared = proto(was, before);
         FieldDescriptorProto declaredNow = proto(now, after);
         if (declared != null && declaredNow != null) {
-            options.compareFields("field %s = %s".formatted(now.getFullName(), now.getNumber()), declared, declaredNow); } return !isThroughJson;
+            options.compareFields("field %s = %s".formatted(now.getFullName(), now.getNumber()), declared, declaredNow);
+        }
+        return !isThroughJson;
     }
 
     @Override

@@ -108,13 +108,11 @@ public final class SchemaEvolution {
                     .changesTo(other.options.withoutValueRules(), schema.types, other.types));
             changes.addAll(idleRuleChanges(schema, other));
         }
-        schema.options
-                .only(OwnerOption.SECRET)
-                .lostIn(schema.types, other.types)
-                .stream()
-// A message keeps its marks when a migration gives its values to free JSON.
-.filter(mark -> schema.migrations().era() == other.migrations().era() || !other.secretFields().contains(mark.substring(mark.lastIndexOf(' ') + 1)))
-.forEach(mark -> changes.add(new SchemaChange("- " + mark, true)));
+        schema.options.only(OwnerOption.SECRET).lostIn(schema.types, other.types).stream()
+                // A message keeps its marks when a migration gives its values to free JSON.
+                .filter(mark -> schema.migrations().era() == other.migrations().era()
+                        || !other.secretFields().contains(mark.substring(mark.lastIndexOf(' ') + 1)))
+                .forEach(mark -> changes.add(new SchemaChange("- " + mark, true)));
         other.migrations().beyond(schema.migrations()).stream()
                 .flatMap(migration -> Stream.ofNullable(migration.rewrite()))
                 .flatMap(Steps::lines)

@@ -1,7 +1,5 @@
 package io.revtree.internal.proto.evolution;
 
-import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
-import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.SchemaMismatchException;
@@ -9,6 +7,8 @@ import io.revtree.SecretChanges;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.option.SecretMarks;
+import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.rewrite.ValueSpelling;
 import io.revtree.internal.proto.schema.MigrationLog;
@@ -65,7 +65,7 @@ public record SchemaMigration(
         FieldPairing pairing = new FieldPairing(older, newer, names, drops, moves(request, drops, plain));
         refuseSplit(pairing);
         RewritePlan plan = new RewritePlan(older, newer, pairing, mappings(request, pairing));
-refuseRenumbering(pairing);
+        refuseRenumbering(pairing);
 
         // 2. Write the log.
         Predicate<FieldDescriptor> isSecret = SecretComparison.canHoldSecrets(older);
@@ -141,7 +141,8 @@ refuseRenumbering(pairing);
                         steps.removed().stream().map(RemovedField::toString),
                         Stream.ofNullable(steps.rewrite())
                                 .flatMap(Steps::of)
-                                .filter(step -> Steps.isThroughJson(step) || !step.getFrom().equals(step.getTo()))
+                                .filter(step -> Steps.isThroughJson(step)
+                                        || !step.getFrom().equals(step.getTo()))
                                 .map(Step::getField))
                 .flatMap(name -> Stream.ofNullable(stored.types.field(name)))
                 .toList();
@@ -178,7 +179,8 @@ refuseRenumbering(pairing);
             for (EnumValue value : step.getFrom().getValuesList()) {
                 String name = value.getName();
                 if (value.getNumber() != 0
-                        && !Steps.isThroughJson(step) && Steps.mapped(step, name).equals(name)
+                        && !Steps.isThroughJson(step)
+                        && Steps.mapped(step, name).equals(name)
                         && ValueSpelling.value(step.getTo(), name) == null) {
                     throw new SchemaMismatchException(
                             "the new schema lacks the value " + name + " of " + step.getField() + ", and " + kind
@@ -392,18 +394,22 @@ refuseRenumbering(pairing);
     }
 
     /** Refuses a number that this migration would both free and use. */
-private static void refuseRenumbering(FieldPairing pairing) {
-  List<String> reused = pairing.links.keySet().stream()
-     .flatMap(types -> pairing.vacated(types).flatMap(old -> Stream.ofNullable(types.newer().findFieldByNumber(old.getNumber()))
-         .map(now -> "%s = %s (in the tree: %s)".formatted(now.getFullName(), now.getNumber(), old.getName()))))
-     .distinct().toList();
-  if (!reused.isEmpty()) {
-    throw new SchemaMismatchException("the new schema gives the numbers of stored fields to others: " + SchemaProblems.firstOf(reused)
-      + "; keep the stored numbers, and give new fields unused ones. For new files, revtree import --extend and infer --extend do that");
-  }
-}
+    private static void refuseRenumbering(FieldPairing pairing) {
+        List<String> reused = pairing.links.keySet().stream()
+                .flatMap(types -> pairing.vacated(types)
+                        .flatMap(old -> Stream.ofNullable(types.newer().findFieldByNumber(old.getNumber()))
+                                .map(now -> "%s = %s (in the tree: %s)"
+                                        .formatted(now.getFullName(), now.getNumber(), old.getName()))))
+                .distinct()
+                .toList();
+        if (!reused.isEmpty()) {
+            throw new SchemaMismatchException(
+                    "the new schema gives the numbers of stored fields to others: " + SchemaProblems.firstOf(reused)
+                            + "; keep the stored numbers, and give new fields unused ones. For new files, revtree import --extend and infer --extend do that");
+        }
+    }
 
-static void refuseSplit(FieldPairing pairing) {
+    static void refuseSplit(FieldPairing pairing) {
         List<String> split = pairing.allLinks()
                 .filter(link -> link.from().size() == 1 && pairing.removed.contains(link.source()))
                 .map(link -> link.source().getFullName())

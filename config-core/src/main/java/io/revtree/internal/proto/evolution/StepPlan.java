@@ -1,11 +1,5 @@
 package io.revtree.internal.proto.evolution;
 
-import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Rival;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Mapping;
-import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
-import io.revtree.internal.proto.rewrite.JsonStepTypes;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -13,6 +7,12 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.FieldPairing.Link;
+import io.revtree.internal.proto.rewrite.JsonStepTypes;
+import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Mapping;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rival;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.rewrite.ValueSpelling;
 import io.revtree.internal.proto.rewrite.WireValue;
@@ -45,8 +45,11 @@ final class StepPlan {
         Step.Builder planned = Step.newBuilder().setField(name).setFrom(from).setTo(to);
         all.forEach((old, now) ->
                 planned.addMappings(Mapping.newBuilder().setFrom(old).setTo(now)));
-        if (link.isThroughJson()) { return planned.setJsonTypes(JsonStepTypes.of(link.source(), link.target())).build(); }
-Step step = planned.build();
+        if (link.isThroughJson()) {
+            return planned.setJsonTypes(JsonStepTypes.of(link.source(), link.target()))
+                    .build();
+        }
+        Step step = planned.build();
         if (isEnum(link.source()) && isEnum(link.target()) && !from.getHasPresence() && !from.getIsRepeated()) {
             checkDefault(link, step);
         }
@@ -130,8 +133,11 @@ Step step = planned.build();
     /** Returns the old value of a mapping as a step spells it. */
     private static String checked(Link link, String name, Place from, String old, Place to, String now) {
         String option = "--map " + name + ":" + old + "=" + now + ": ";
-        if (link.isThroughJson()) { throw new SchemaMismatchException(option + "the field gets a type of another shape; map its values in a migration before this one"); }
-if (link.messages() != null) {
+        if (link.isThroughJson()) {
+            throw new SchemaMismatchException(
+                    option + "the field gets a type of another shape; map its values in a migration before this one");
+        }
+        if (link.messages() != null) {
             throw new SchemaMismatchException(option + "the field holds messages; map the values of their fields");
         }
         WireValue value = ValueSpelling.value(from, old);

@@ -15,7 +15,7 @@ public final class InvalidJsonException extends ConfigException {
     private final int column;
     private final String place;
     private final String problem;
-private boolean lacksField;
+    private boolean lacksField;
 
     /** This fault without any part of the text; null if it has none. */
     private final @Nullable InvalidJsonException unquoted;
@@ -77,7 +77,9 @@ private boolean lacksField;
     static InvalidJsonException of(UnfitJsonException fault, TextPosition position, String type) {
         InvalidJsonException unquoted = unfit(position, fault.unquotedPlace(), type, fault.unquoted(), null);
         InvalidJsonException whole = unfit(position, fault.place(), type, String.valueOf(fault.getMessage()), unquoted);
-        whole.initCause(fault); whole.lacksField = fault.lacksField(); unquoted.lacksField = fault.lacksField();
+        whole.initCause(fault);
+        whole.lacksField = fault.lacksField();
+        unquoted.lacksField = fault.lacksField();
         return whole;
     }
 
@@ -131,10 +133,12 @@ private boolean lacksField;
         return problem;
     }
 
-/**
- * Returns whether the text has a member for which its type has no field.
- *
- * @return true if a newer schema could accept the member
- */
-public boolean lacksField() { return lacksField; }
+    /**
+     * Returns whether the text has a member for which its type has no field.
+     *
+     * @return true if a newer schema could accept the member
+     */
+    public boolean lacksField() {
+        return lacksField;
+    }
 }

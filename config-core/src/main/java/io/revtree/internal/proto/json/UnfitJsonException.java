@@ -27,7 +27,7 @@ final class UnfitJsonException extends RuntimeException {
     private final transient List<FieldDescriptor> fields = new ArrayList<>();
 
     private boolean lacksField;
-private String place = "";
+    private String place = "";
     private String unquotedPlace = "";
 
     /** Creates the exception with a message that begins with the value: {@code "yesterday" is not a time}. */
@@ -75,11 +75,16 @@ private String place = "";
     }
 
     /** Notes that the type has no field for a member. */
-UnfitJsonException lackingField() { lacksField = true; return this; }
+    UnfitJsonException lackingField() {
+        lacksField = true;
+        return this;
+    }
 
-boolean lacksField() { return lacksField; }
+    boolean lacksField() {
+        return lacksField;
+    }
 
-/** Adds the member of an object that has the value. */
+    /** Adds the member of an object that has the value. */
     UnfitJsonException in(String member) {
         unquotedPlace = "." + member + unquotedPlace;
         return inStray(member);

@@ -1,20 +1,21 @@
 package io.revtree.internal.proto.rewrite;
 
-import io.revtree.internal.proto.json.JsonSource;
 import com.google.protobuf.ByteString;
-import io.revtree.SealedText;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.DynamicMessage;
-import java.util.Map;
-import io.revtree.internal.proto.json.JsonCodec;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeMap;
+import io.revtree.SealedText;
 import io.revtree.internal.proto.json.InvalidJsonException;
-import java.util.regex.Pattern;
-import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonSource;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The conversion of a field to a type of another shape: the old type writes the value as a file has it, and the new type reads that. As with
  * a {@link ValueSpelling}, the value fits only if the new type writes the same again. Thread-safe.
@@ -48,7 +49,9 @@ final class JsonConversion {
             }
             Message converted = codec.read(json, to);
             ByteString after = converted.toByteString();
-            if (!JsonSource.ofJson(codec.whole(converted)).parse().equals(JsonSource.ofJson(json).parse())
+            if (!JsonSource.ofJson(codec.whole(converted))
+                            .parse()
+                            .equals(JsonSource.ofJson(json).parse())
                     || sealedTexts(before) != sealedTexts(after)) {
                 return "would have another value in the new type; change the value first";
             }
@@ -63,6 +66,8 @@ final class JsonConversion {
 
     /** Counts the sealed texts. One in a bytes field would be lost in base64. */
     private static long sealedTexts(ByteString encoded) {
-        return SEALED.matcher(encoded.toString(StandardCharsets.ISO_8859_1)).results().count();
+        return SEALED.matcher(encoded.toString(StandardCharsets.ISO_8859_1))
+                .results()
+                .count();
     }
 }

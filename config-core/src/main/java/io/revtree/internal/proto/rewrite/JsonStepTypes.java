@@ -1,33 +1,31 @@
 package io.revtree.internal.proto.rewrite;
 
-import java.util.HashMap;
+import com.google.protobuf.AnyProto;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
-import com.google.protobuf.UnknownFieldSet;
-import io.revtree.internal.proto.json.FreeJson;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Descriptors.EnumDescriptor;
-import java.util.Map;
-import com.google.protobuf.Descriptors.DescriptorValidationException;
-import io.revtree.CorruptObjectException;
-import com.google.protobuf.Descriptors.Descriptor;
-import java.util.List;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.OneofDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
-
-import com.google.protobuf.AnyProto;
 import com.google.protobuf.DurationProto;
 import com.google.protobuf.FieldMaskProto;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WrappersProto;
-
+import io.revtree.CorruptObjectException;
+import io.revtree.internal.proto.json.FreeJson;
 import io.revtree.options.Options;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The old and the new type of a field as one small file, which a step stores for its {@link JsonConversion}. The file has only what decides
@@ -35,10 +33,16 @@ import io.revtree.options.Options;
  */
 public final class JsonStepTypes {
     /** The files of the types that have JSON of their own. */
-    private static final List<FileDescriptor> IMPORTS = List.of(AnyProto.getDescriptor(), DurationProto.getDescriptor(), FieldMaskProto.getDescriptor(),
-            StructProto.getDescriptor(), TimestampProto.getDescriptor(), WrappersProto.getDescriptor());
+    private static final List<FileDescriptor> IMPORTS = List.of(
+            AnyProto.getDescriptor(),
+            DurationProto.getDescriptor(),
+            FieldMaskProto.getDescriptor(),
+            StructProto.getDescriptor(),
+            TimestampProto.getDescriptor(),
+            WrappersProto.getDescriptor());
 
-    private final FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder().setName("step.proto");
+    private final FileDescriptorProto.Builder file =
+            FileDescriptorProto.newBuilder().setName("step.proto");
     private final Map<GenericDescriptor, String> names = new HashMap<>();
 
     private JsonStepTypes() {}
@@ -58,11 +62,15 @@ public final class JsonStepTypes {
         try {
             FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder().mergeFrom(encoded);
             IMPORTS.forEach(imported -> file.addDependency(imported.getName()));
-            file.getOptionsBuilder().setUnknownFields(UnknownFieldSet.newBuilder().mergeVarintField(Options.PLAIN_SPELLING_FIELD_NUMBER, 1).build());
+            file.getOptionsBuilder()
+                    .setUnknownFields(UnknownFieldSet.newBuilder()
+                            .mergeVarintField(Options.PLAIN_SPELLING_FIELD_NUMBER, 1)
+                            .build());
             if (file.getMessageTypeCount() < 2) {
                 throw new InvalidProtocolBufferException("it has fewer than two messages");
             }
-            return FileDescriptor.buildFrom(file.build(), IMPORTS.toArray(FileDescriptor[]::new)).getMessageTypes();
+            return FileDescriptor.buildFrom(file.build(), IMPORTS.toArray(FileDescriptor[]::new))
+                    .getMessageTypes();
         } catch (InvalidProtocolBufferException | DescriptorValidationException e) {
             throw new CorruptObjectException("the types of a step of a migration cannot be read", e);
         }
@@ -73,7 +81,10 @@ public final class JsonStepTypes {
                 .setName(field.getName())
                 .setNumber(field.getNumber())
                 .setType(field.getType().toProto())
-                .setLabel(field.isRepeated() ? FieldDescriptorProto.Label.LABEL_REPEATED : FieldDescriptorProto.Label.LABEL_OPTIONAL);
+                .setLabel(
+                        field.isRepeated()
+                                ? FieldDescriptorProto.Label.LABEL_REPEATED
+                                : FieldDescriptorProto.Label.LABEL_OPTIONAL);
         if (field.toProto().hasJsonName() && FreeJson.hasPlainSpelling(field)) {
             copy.setJsonName(field.getJsonName());
         }
@@ -86,7 +97,8 @@ public final class JsonStepTypes {
 
     /** Returns the name of a message or an enum in the file, and declares it at its first use. */
     private String declared(GenericDescriptor type) {
-        if (IMPORTS.stream().anyMatch(imported -> imported.getName().equals(type.getFile().getName()))) {
+        if (IMPORTS.stream()
+                .anyMatch(imported -> imported.getName().equals(type.getFile().getName()))) {
             return type.getFullName();
         }
         String name = "T" + names.size();
@@ -98,7 +110,9 @@ public final class JsonStepTypes {
             copy(message, file.addMessageTypeBuilder().setName(name));
         } else {
             EnumDescriptorProto.Builder copy = file.addEnumTypeBuilder().setName(name);
-            ((EnumDescriptor) type).getValues().forEach(value -> copy.addValue(value.toProto().toBuilder().clearOptions()));
+            ((EnumDescriptor) type)
+                    .getValues()
+                    .forEach(value -> copy.addValue(value.toProto().toBuilder().clearOptions()));
         }
         return name;
     }

@@ -1,20 +1,20 @@
 package io.revtree.internal.proto.rewrite;
 
-import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Packed;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
-import java.util.Map;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.WireFormat;
 import io.revtree.CorruptObjectException;
 import io.revtree.SealedText;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Packed;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -142,8 +142,12 @@ record RewritePass(Rewrite rewrite, Map<ByteString, JsonConversion> conversions,
         String path = pathOf(step.getFrom(), above);
         List<WireValue> values = new ArrayList<>();
         boolean isJson = Steps.isThroughJson(step);
-String problem = isJson ? conversions.computeIfAbsent(step.getJsonTypes(), JsonConversion::new).convert(old, values) : null;
-for (int i = 0; !isJson && problem == null && i < old.size(); i++) {
+        String problem = isJson
+                ? conversions
+                        .computeIfAbsent(step.getJsonTypes(), JsonConversion::new)
+                        .convert(old, values)
+                : null;
+        for (int i = 0; !isJson && problem == null && i < old.size(); i++) {
             problem = add(
                     step, step.hasType() ? inner(step.getType(), old.get(i), path + ".", depth) : old.get(i), values);
         }

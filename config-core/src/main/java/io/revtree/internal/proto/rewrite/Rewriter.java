@@ -1,13 +1,13 @@
 package io.revtree.internal.proto.rewrite;
 
-import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import com.google.protobuf.ByteString;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Holder;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

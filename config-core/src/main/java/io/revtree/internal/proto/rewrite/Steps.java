@@ -1,16 +1,16 @@
 package io.revtree.internal.proto.rewrite;
 
-import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
-import io.revtree.internal.proto.rewrite.MigrationProtos.Mapping;
-import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.UnreadableTreeException;
+import io.revtree.internal.proto.rewrite.MigrationProtos.EnumValue;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Mapping;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Place;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
+import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,9 +64,11 @@ public final class Steps {
     }
 
     /** Returns whether a step converts the whole value of its field through JSON. */
-public static boolean isThroughJson(Step step) { return !step.getJsonTypes().isEmpty(); }
+    public static boolean isThroughJson(Step step) {
+        return !step.getJsonTypes().isEmpty();
+    }
 
-/** Returns the new spelling of an old value. */
+    /** Returns the new spelling of an old value. */
     public static String mapped(Step step, String text) {
         for (Mapping mapping : step.getMappingsList()) {
             if (mapping.getFrom().equals(text)) {
@@ -99,7 +101,9 @@ public static boolean isThroughJson(Step step) { return !step.getJsonTypes().isE
         if (!from.getNumbersList().equals(to.getNumbersList())) {
             parts.add("moved to " + to.getPath() + " (field " + to.getNumbers(to.getNumbersCount() - 1) + ")");
         }
-        if (isThroughJson(step)) { parts.add("keep their JSON in the new type"); } else if (from.getType() != to.getType() || from.getIsRepeated() != to.getIsRepeated()) {
+        if (isThroughJson(step)) {
+            parts.add("keep their JSON in the new type");
+        } else if (from.getType() != to.getType() || from.getIsRepeated() != to.getIsRepeated()) {
             parts.add("from " + ValueSpelling.described(from) + " to " + ValueSpelling.described(to));
         }
         step.getMappingsList()
