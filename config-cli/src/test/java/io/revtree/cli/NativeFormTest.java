@@ -32,6 +32,7 @@ class NativeFormTest {
     syntax = "proto3";
     import "revtree/options.proto";
     import "google/protobuf/struct.proto";
+    import "google/protobuf/wrappers.proto";
     option (revtree.plain_spelling) = true;
     message Root {
       repeated Host hosts = 1 [(revtree.child_node) = {key: "name"}];
@@ -41,6 +42,7 @@ class NativeFormTest {
     message Host {
       string name = 1 [(revtree.file_name) = true]; optional int64 max_bytes = 2 [json_name = "max-bytes"];
       map<int32, string> vlans = 3; repeated double sizes = 4; google.protobuf.Value more = 5; repeated string absent = 6;
+              google.protobuf.DoubleValue ratio = 7;
     }
     message Zone {
       string file_name = 1 [(revtree.file_name) = true];
@@ -67,6 +69,7 @@ class NativeFormTest {
     more:
     - 20000000
     - 0.0001
+    ratio: 20000000.0
     """;
 
     private static final String ZONE = "\"\":\n  ttl: 1\nwww:\n  ttl: 2\n";

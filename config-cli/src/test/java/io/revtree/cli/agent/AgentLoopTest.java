@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.revtree.internal.workflow.call.AgentStatement;
@@ -392,7 +391,7 @@ class AgentLoopTest {
         Files.writeString(out(), "old");
         try (WantedFile other = new WantedFile(out(), DurableFiles.PRIVATE)) {
             other.backUp();
-            other.write(new JsonPrimitive(7));
+            other.write(JsonParser.parseString("{wanted: {vlan: 9}}").getAsJsonObject());
             assertThatThrownBy(this::run).hasMessageContaining("another agent");
         }
         assertThat(out()).hasContent("7");

@@ -211,6 +211,9 @@ final class MessageWriter {
     private void writeValue(FieldDescriptor field, Object value) {
         if (FreeJson.isTypeOf(field) && isPlain(field)) {
             out.value(plainJson((Message) value));
+        } else if (value instanceof Message wrapper && keepsFraction(field, wrapper)) {
+            FieldDescriptor wrapped = wrapper.getDescriptorForType().findFieldByName("value");
+            out.value(PlainNumbers.withDecimals(Scalars.json(wrapped, wrapper.getField(wrapped)), 1));
         } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
         } else if (value instanceof Long && hasPlainNumbers(field)) {
@@ -220,6 +223,13 @@ final class MessageWriter {
         } else {
             out.value(Scalars.json(field, value));
         }
+    }
+
+    /** A schema of files has a DoubleValue where they write 60.0, and a double where they write 60. */
+    private boolean keepsFraction(FieldDescriptor field, Message value) {
+        return field.getMessageType().getFullName().equals("google.protobuf.DoubleValue")
+                && isPlain(field)
+                && isEmpty(value.getUnknownFields());
     }
 
     /** Writes a map, and returns the encoded entries whose value is unknown to their enum. */

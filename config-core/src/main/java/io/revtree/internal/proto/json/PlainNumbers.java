@@ -19,9 +19,15 @@ final class PlainNumbers {
             object.asMap().replaceAll((name, member) -> of(member));
         } else if (json instanceof JsonArray list) {
             list.asList().replaceAll(PlainNumbers::of);
-        } else if (json instanceof JsonPrimitive number && number.isNumber() && isOrdinary(number.getAsDouble())) {
+        }
+        return withDecimals(json, 0);
+    }
+
+    /** Returns a number with at least some decimals, and any other value as it is. */
+    static JsonElement withDecimals(JsonElement json, int decimalsMin) {
+        if (json instanceof JsonPrimitive number && number.isNumber() && isOrdinary(number.getAsDouble())) {
             BigDecimal digits = number.getAsBigDecimal().stripTrailingZeros();
-            return new JsonPrimitive(digits.setScale(Math.max(0, digits.scale())));
+            return new JsonPrimitive(digits.setScale(Math.max(decimalsMin, digits.scale())));
         }
         return json;
     }
