@@ -1,108 +1,160 @@
 package io.revtree.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonParser;
+import io.revtree.cli.CommandLineRun.Result;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.revtree.cli.CommandLineRun.Result;
+
 /** Tests the schemas that {@code infer --extend} gives for later files. */
 @Tag("ci")
 class InferExtendTest {
- private static final String HEAD = "syntax = 'proto3'; import 'revtree/options.proto'; import 'revtree/rules.proto'; ";
+    private static final String HEAD =
+            "syntax = 'proto3'; import 'revtree/options.proto'; import 'revtree/rules.proto'; ";
 
- @TempDir private Path folder;
- private InferShell shell;
+    @TempDir
+    private Path folder;
 
- @BeforeEach void createShell() { shell = new InferShell(folder); }
+    private InferShell shell;
 
- private void file(String name, String text) { shell.revtree.file(name, text); }
+    @BeforeEach
+    void createShell() {
+        shell = new InferShell(folder);
+    }
 
- private void assertNative(String path, String json) { assertThat(shell.exported(path)).isEqualTo(JsonParser.parseString(json)); }
+    private void file(String name, String text) {
+        shell.revtree.file(name, text);
+    }
 
- /** Imports two files in turn, checks that both come out equal, and returns the extension. */
- private Result inTurn(String first, String second) {
-   file("in/b.yaml", first);
-   shell.adopt("in");
-   file("later/in/a.yaml", second);
-   Result extended = shell.extend("later/in");
-   assertNative("/in/b", first);
-   assertNative("/in/a", second);
-   return extended;
- }
+    private void assertNative(String path, String json) {
+        assertThat(shell.exported(path)).isEqualTo(JsonParser.parseString(json));
+    }
 
- @Test void newNamesGetNewFieldsAndValuesStayUnderTheirNames() {
-   Result extended = inTurn("{mtu: 1500, 站点: faro}", "{role: spine, 角色: x, mtu: 0, 站点: porto}");
-   assertThat(extended.out()).contains("int32 mtu = 2", "string field = 3", "string role = 4", "string field_2 = 5");
-   assertThat(extended.err()).contains("new fields", "/in/* role").doesNotContain("migrate");
- }
+    /** Imports two files in turn, checks that both come out equal, and returns the extension. */
+    private Result inTurn(String first, String second) {
+        file("in/b.yaml", first);
+        shell.adopt("in");
+        file("later/in/a.yaml", second);
+        Result extended = shell.extend("later/in");
+        assertNative("/in/b", first);
+        assertNative("/in/a", second);
+        return extended;
+    }
 
- @Test void eachTypeWidensNoFurtherThanItMust() {
-   Result extended = inTurn("{a: 1, b: 1, c: x, d: [1], e: [1], f: {g: 1}, vlans: {1: x}, users: [{id: 1, up: true}]}",
-     "{a: 5000000000, b: 0.5, c: 1, d: [], e: [x], f: null, vlans: {all: z}, users: [{id: x}]}");
-   assertThat(extended.out()).contains("int64 a", "double b", ".Value c", "ListValue d", "repeated google.protobuf.Value e", ".Value f", "map<string, string> vlans", "repeated User users");
- }
+    @Test
+    void newNamesGetNewFieldsAndValuesStayUnderTheirNames() {
+        Result extended = inTurn("{mtu: 1500, 站点: faro}", "{role: spine, 角色: x, mtu: 0, 站点: porto}");
+        assertThat(extended.out())
+                .contains("int32 mtu = 2", "string field = 3", "string role = 4", "string field_2 = 5");
+        assertThat(extended.err()).contains("new fields", "/in/* role").doesNotContain("migrate");
+    }
 
- @Test void aSharedMessageTakesTheValuesOfAllItsPlaces() {
-   assertThat(inTurn("{live: {path: a, port: 1}, ready: {path: b, port: 2}}", "{live: {port: 0.5, wait: 1}, ready: {port: web, wait: long, tries: 3}}").out())
-     .containsOnlyOnce(".Value port").containsOnlyOnce(".Value wait").containsOnlyOnce("int32 tries");
- }
+    @Test
+    void eachTypeWidensNoFurtherThanItMust() {
+        Result extended = inTurn(
+                "{a: 1, b: 1, c: x, d: [1], e: [1], f: {g: 1}, vlans: {1: x}, users: [{id: 1, up: true}]}",
+                "{a: 5000000000, b: 0.5, c: 1, d: [], e: [x], f: null, vlans: {all: z}, users: [{id: x}]}");
+        assertThat(extended.out())
+                .contains(
+                        "int64 a",
+                        "double b",
+                        ".Value c",
+                        "ListValue d",
+                        "repeated google.protobuf.Value e",
+                        ".Value f",
+                        "map<string, string> vlans",
+                        "repeated User users");
+    }
 
- @Test void aSecretStaysSealedInAWiderType() {
-   inTurn("{config: {password: hunter2, port: 80}, pin: 86420975}", "{config: ''}");
-   assertThat(shell.run("revtree export").out()).doesNotContain("hunter2", "86420975");
- }
+    @Test
+    void aSharedMessageTakesTheValuesOfAllItsPlaces() {
+        assertThat(inTurn(
+                                "{live: {path: a, port: 1}, ready: {path: b, port: 2}}",
+                                "{live: {port: 0.5, wait: 1}, ready: {port: web, wait: long, tries: 3}}")
+                        .out())
+                .containsOnlyOnce(".Value port")
+                .containsOnlyOnce(".Value wait")
+                .containsOnlyOnce("int32 tries");
+    }
 
- @Test void anAddedKeyYieldsItsNameToALaterFile() {
-   assertThat(inTurn("{mtu: 1}", "{name: other}").out()).contains("string file_name = 1");
- }
+    @Test
+    void aSecretStaysSealedInAWiderType() {
+        inTurn("{config: {password: hunter2, port: 80}, pin: 86420975}", "{config: ''}");
+        assertThat(shell.run("revtree export").out()).doesNotContain("hunter2", "86420975");
+    }
 
- @Test void aFileMayBeAMap() {
-   assertThat(inTurn("{'': {type: A}, www: {type: A}}", "{'': {type: MX, ttl: 60}, name: {type: A}}").out()).contains("(revtree.file_content) = true", "int32 ttl");
- }
+    @Test
+    void anAddedKeyYieldsItsNameToALaterFile() {
+        assertThat(inTurn("{mtu: 1}", "{name: other}").out()).contains("string file_name = 1");
+    }
 
- @Test void namesWithoutValuesAndEmptyCollectionsComeOut() {
-   file("in/a.yaml", "ntp::servers:\nvolumes:\n  data:\nallow: []\nlabels: {}\nname: a\n");
-   file("in/b.yaml", "{volumes: {data: {driver: local}}, allow: [x], labels: {a: b}, ports: {1: a}}");
-   assertThat(shell.adopt("in").err()).contains("maps, whose entries lose their order");
-   assertNative("/in/a", "{'ntp::servers': null, volumes: {data: null}, allow: [], labels: {}, name: a}");
-   assertNative("/in/b", "{volumes: {data: {driver: local}}, allow: [x], labels: {a: b}, ports: {1: a}}");
+    @Test
+    void aFileMayBeAMap() {
+        assertThat(inTurn("{'': {type: A}, www: {type: A}}", "{'': {type: MX, ttl: 60}, name: {type: A}}")
+                        .out())
+                .contains("(revtree.file_content) = true", "int32 ttl");
+    }
 
-   file("in/c.yaml", "'': 1");
-   assertThat(shell.attempt("revtree infer --extend in").err()).contains("c.yaml", "into a new container");
-   file("in/c.yaml", "{a: 1,\n password:hunter2}");
-   assertThat(shell.attempt("revtree infer in").err()).contains("c.yaml:2:", "put a blank").doesNotContain("hunter2");
- }
+    @Test
+    void namesWithoutValuesAndEmptyCollectionsComeOut() {
+        file("in/a.yaml", "ntp::servers:\nvolumes:\n  data:\nallow: []\nlabels: {}\nname: a\n");
+        file("in/b.yaml", "{volumes: {data: {driver: local}}, allow: [x], labels: {a: b}, ports: {1: a}}");
+        assertThat(shell.adopt("in").err()).contains("maps, whose entries lose their order");
+        assertNative("/in/a", "{'ntp::servers': null, volumes: {data: null}, allow: [], labels: {}, name: a}");
+        assertNative("/in/b", "{volumes: {data: {driver: local}}, allow: [x], labels: {a: b}, ports: {1: a}}");
 
- @Test void aNewSecretIsMarkedAndOneInAPlainFieldNeedsADecision() {
-   file("in/a.yaml", "env: {TZ: UTC}");
-   shell.adopt("in");
-   file("in/b.yaml", "{env: {DB_PASSWORD: hunter2}, token: hunter2}");
+        file("in/c.yaml", "'': 1");
+        assertThat(shell.attempt("revtree infer --extend in").err()).contains("c.yaml", "into a new container");
+        file("in/c.yaml", "{a: 1,\n password:hunter2}");
+        assertThat(shell.attempt("revtree infer in").err())
+                .contains("c.yaml:2:", "put a blank")
+                .doesNotContain("hunter2");
+    }
 
-   shell.attempt("revtree infer --extend in").fails(1, "add --secret '/in/* env';");
-   assertThat(shell.run("revtree infer --extend in --no-secret '/in/* env'").out()).contains("env = 2;", "token = 3 [(revtree.secret) = true]");
-   shell.extend("in --secret '/in/* env'");
-   assertThat(shell.run("revtree export").out()).doesNotContain("hunter2");
- }
+    @Test
+    void aNewSecretIsMarkedAndOneInAPlainFieldNeedsADecision() {
+        file("in/a.yaml", "env: {TZ: UTC}");
+        shell.adopt("in");
+        file("in/b.yaml", "{env: {DB_PASSWORD: hunter2}, token: hunter2}");
 
- @Test void tablesGetColumnsAndNewContainersAndTheFirstOptionsCanBeRepeated() {
-   file("t.csv", "Device,Port,Zip,Speed,Note,Up,Km\na,1,1234,10,x,true,0.5\n");
-   file("in/a.yaml", "{things: {a: 1}, users: [{login: a}]}");
-   String arguments = "t.csv in --key /t=device,port --map-at '/in/* things' --key '/in/* users=login'";
-   assertThat(shell.adopt(arguments).err()).contains("rows are sorted", "/t=device,port");
-   file("t.csv", "device,port,zip,speed,note,Serial number,Up,Km\nb,1,01234,,7,s,yes,\"1,5\"\n");
-   file("devices/x.yaml", "mtu: 1");
+        shell.attempt("revtree infer --extend in").fails(1, "add --secret '/in/* env';");
+        assertThat(shell.run("revtree infer --extend in --no-secret '/in/* env'")
+                        .out())
+                .contains("env = 2;", "token = 3 [(revtree.secret) = true]");
+        shell.extend("in --secret '/in/* env'");
+        assertThat(shell.run("revtree export").out()).doesNotContain("hunter2");
+    }
 
-   assertThat(shell.extend("devices " + arguments).out()).contains("string zip = 3", "int32 speed = 4", "string note = 5", "bool up", "double km", "string serial_number = 8", "Device devices = 3");
-   shell.attempt("revtree infer --extend t.csv --key /t=device").fails(1, "cannot change");
-   file("t.csv", "c,x,hunter2\nd,y,z\n");
-   shell.attempt("revtree infer --extend t.csv").fails(1, "has no heading");
- }
+    @Test
+    void tablesGetColumnsAndNewContainersAndTheFirstOptionsCanBeRepeated() {
+        file("t.csv", "Device,Port,Zip,Speed,Note,Up,Km\na,1,1234,10,x,true,0.5\n");
+        file("in/a.yaml", "{things: {a: 1}, users: [{login: a}]}");
+        String arguments = "t.csv in --key /t=device,port --map-at '/in/* things' --key '/in/* users=login'";
+        assertThat(shell.adopt(arguments).err()).contains("rows are sorted", "/t=device,port");
+        file("t.csv", "device,port,zip,speed,note,Serial number,Up,Km\nb,1,01234,,7,s,yes,\"1,5\"\n");
+        file("devices/x.yaml", "mtu: 1");
 
- @Test void aHandWrittenSchemaKeepsItsRulesTypesAndUnusableNumbers() {
-   String schema = HEAD + """
+        assertThat(shell.extend("devices " + arguments).out())
+                .contains(
+                        "string zip = 3",
+                        "int32 speed = 4",
+                        "string note = 5",
+                        "bool up",
+                        "double km",
+                        "string serial_number = 8",
+                        "Device devices = 3");
+        shell.attempt("revtree infer --extend t.csv --key /t=device").fails(1, "cannot change");
+        file("t.csv", "c,x,hunter2\nd,y,z\n");
+        shell.attempt("revtree infer --extend t.csv").fails(1, "has no heading");
+    }
+
+    @Test
+    void aHandWrittenSchemaKeepsItsRulesTypesAndUnusableNumbers() {
+        String schema = HEAD + """
        package net; import 'port.proto';
        message Net { repeated Site sites = 1 [(revtree.child_node) = {key: 'id'}]; }
        message Site { string id = 1; repeated Host hosts = 2 [(revtree.child_node) = {key: 'id'}]; }
@@ -111,35 +163,49 @@ class InferExtendTest {
          %s reserved 7 to 9; reserved 'role';
        }
        """;
-   file("port.proto", "syntax = 'proto2'; package hw; message Port { optional uint32 speed = 1; extensions 2 to 5; }");
-   file("net.proto", schema.formatted("string gone = 6;"));
-   shell.run("revtree init --schema net.proto --root net.Net");
-   file("net.proto", schema.formatted(""));
-   shell.run("revtree migrate --schema net.proto");
-   file("top.yaml", "sites: [{id: s, city: Faro}]");
-   shell.extend("top.yaml --at-path /");
-   file("in/a.yaml", "{asn: 1, maxBytes: '5', version: 2, pin: 1234, role: x, ports: [{speed: 4000000000, site: {x: 1}}]}");
-   file("in/b.yaml", "{asn: 2, version: null, ports: []}");
+        file(
+                "port.proto",
+                "syntax = 'proto2'; package hw; message Port { optional uint32 speed = 1; extensions 2 to 5; }");
+        file("net.proto", schema.formatted("string gone = 6;"));
+        shell.run("revtree init --schema net.proto --root net.Net");
+        file("net.proto", schema.formatted(""));
+        shell.run("revtree migrate --schema net.proto");
+        file("top.yaml", "sites: [{id: s, city: Faro}]");
+        shell.extend("top.yaml --at-path /");
+        file(
+                "in/a.yaml",
+                "{asn: 1, maxBytes: '5', version: 2, pin: 1234, role: x, ports: [{speed: 4000000000, site: {x: 1}}]}");
+        file("in/b.yaml", "{asn: 2, version: null, ports: []}");
 
-   assertThat(shell.extend("in --at-path /sites/s/hosts").err()).contains("extended.desc").doesNotContain("migrate");
-   assertThat(shell.run("revtree schema --all").out()).contains("(revtree.unique) = true", "string pin = 10", "role_2 = 11", "optional Site site = 6", "reserved 7 to 9").doesNotContain("(revtree.plain_spelling)");
-   file("t.csv", "_path,speed\n/sites/s/hosts/a,1\n");
-shell.attempt("revtree infer --extend t.csv --at-path /sites").fails(1, "several types");
-file("in/b.yaml", "asn: none");
-   shell.attempt("revtree infer --extend in --at-path /sites/s/hosts").fails(1, "would lose its rules");
-   shell.attempt("revtree infer --extend in --at-path /sites/s/city").fails(1, "cannot be a new child field");
-   shell.attempt("revtree infer --extend in --at-path /racks/r/hosts").fails(1, "only the end of a path");
- }
+        assertThat(shell.extend("in --at-path /sites/s/hosts").err())
+                .contains("extended.desc")
+                .doesNotContain("migrate");
+        assertThat(shell.run("revtree schema --all").out())
+                .contains(
+                        "(revtree.unique) = true",
+                        "string pin = 10",
+                        "role_2 = 11",
+                        "optional Site site = 6",
+                        "reserved 7 to 9")
+                .doesNotContain("(revtree.plain_spelling)");
+        file("t.csv", "_path,speed\n/sites/s/hosts/a,1\n");
+        shell.attempt("revtree infer --extend t.csv --at-path /sites").fails(1, "several types");
+        file("in/b.yaml", "asn: none");
+        shell.attempt("revtree infer --extend in --at-path /sites/s/hosts").fails(1, "would lose its rules");
+        shell.attempt("revtree infer --extend in --at-path /sites/s/city").fails(1, "cannot be a new child field");
+        shell.attempt("revtree infer --extend in --at-path /racks/r/hosts").fails(1, "only the end of a path");
+    }
 
- @Test void aSchemaThatAnEarlierReleaseInferredGetsTheNativeForm() {
-   file("net.proto", HEAD + """
+    @Test
+    void aSchemaThatAnEarlierReleaseInferredGetsTheNativeForm() {
+        file("net.proto", HEAD + """
        package config;
        message Root { option (revtree.deep_merge) = true; repeated In in = 1 [(revtree.child_node) = {key: 'name'}]; }
        message In { string name = 1; repeated string tags = 2; }
        """);
-   shell.run("revtree init --schema net.proto --root config.Root");
-   file("in/a.yaml", "max-bytes: 1");
-   shell.extend("in");
-   assertNative("/in/a", "{max-bytes: 1}");
- }
+        shell.run("revtree init --schema net.proto --root config.Root");
+        file("in/a.yaml", "max-bytes: 1");
+        shell.extend("in");
+        assertNative("/in/a", "{max-bytes: 1}");
+    }
 }

@@ -1,47 +1,63 @@
 package io.revtree.cli;
 
-import com.google.gson.JsonParser;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import com.google.gson.JsonElement;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import io.revtree.cli.CommandLineRun.Result;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
 /** A shell that follows the advice of {@code infer}, with all files in one folder. */
 final class InferShell {
- final CommandLineRun revtree;
- private final Path folder;
+    final CommandLineRun revtree;
+    private final Path folder;
 
- InferShell(Path folder) { this.folder = folder; this.revtree = new CommandLineRun(folder); }
+    InferShell(Path folder) {
+        this.folder = folder;
+        this.revtree = new CommandLineRun(folder);
+    }
 
- Result attempt(String line) {
-   String[] parts = line.split(" > ", 2);
-   Result result = revtree.run(Stream.of(ShownCommand.arguments(parts[0]))
-     .map(word -> word.matches("in|later/\\w+|devices|\\w+\\.(key|proto|desc|csv|yaml)") ? folder.resolve(word).toString() : word).toArray(String[]::new));
-   if (parts.length > 1) { revtree.file(parts[1], result.out()); }
-   return result;
- }
+    Result attempt(String line) {
+        String[] parts = line.split(" > ", 2);
+        Result result = revtree.run(Stream.of(ShownCommand.arguments(parts[0]))
+                .map(word -> word.matches("in|later/\\w+|devices|\\w+\\.(key|proto|desc|csv|yaml)")
+                        ? folder.resolve(word).toString()
+                        : word)
+                .toArray(String[]::new));
+        if (parts.length > 1) {
+            revtree.file(parts[1], result.out());
+        }
+        return result;
+    }
 
- /** Runs a command that must succeed. */
- Result run(String line) {
-   Result result = attempt(line);
-   assertThat(result.code()).as("%s", result).isZero();
-   return result;
- }
+    /** Runs a command that must succeed. */
+    Result run(String line) {
+        Result result = attempt(line);
+        assertThat(result.code()).as("%s", result).isZero();
+        return result;
+    }
 
- /** Infers a schema, and runs the commands that infer names. */
- Result adopt(String arguments) { return follow(run("revtree infer " + arguments + " > net.proto")); }
+    /** Infers a schema, and runs the commands that infer names. */
+    Result adopt(String arguments) {
+        return follow(run("revtree infer " + arguments + " > net.proto"));
+    }
 
- /** Extends the schema, and runs the commands that infer names. */
- Result extend(String arguments) { return follow(run("revtree infer --extend " + arguments + " > extended.proto")); }
+    /** Extends the schema, and runs the commands that infer names. */
+    Result extend(String arguments) {
+        return follow(run("revtree infer --extend " + arguments + " > extended.proto"));
+    }
 
- private Result follow(Result advice) {
-   advice.err().lines().filter(line -> line.startsWith("  revtree ")).forEach(this::run);
-   return advice;
- }
+    private Result follow(Result advice) {
+        advice.err().lines().filter(line -> line.startsWith("  revtree ")).forEach(this::run);
+        return advice;
+    }
 
- /** Returns the native form of a node, with its secrets. */
- JsonElement exported(String path) {
-   return JsonParser.parseString(run("revtree export --native " + path + (Files.exists(folder.resolve("net.key")) ? " --reveal --key-file net.key" : "")).out());
- }
+    /** Returns the native form of a node, with its secrets. */
+    JsonElement exported(String path) {
+        return JsonParser.parseString(run("revtree export --native " + path
+                        + (Files.exists(folder.resolve("net.key")) ? " --reveal --key-file net.key" : ""))
+                .out());
+    }
 }

@@ -2,18 +2,12 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.cli.CommandLineRun.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,16 +18,14 @@ class InferTest {
     @TempDir
     private Path folder;
 
-    private InferShell shell; private CommandLineRun revtree;
+    private InferShell shell;
+    private CommandLineRun revtree;
 
     @BeforeEach
     void createShell() {
-        shell = new InferShell(folder); revtree = shell.revtree;
+        shell = new InferShell(folder);
+        revtree = shell.revtree;
     }
-
-
-
-
 
     private static List<String> listed(Result result, String heading) {
         return result.err()
@@ -69,12 +61,12 @@ class InferTest {
                 .toList();
 
         assertThat(results.get(5).out().lines())
-                .containsExactlyInAnyOrderElementsOf(
-                        leaf.lines().toList());
+                .containsExactlyInAnyOrderElementsOf(leaf.lines().toList());
         assertThat(shell.run("revtree get /links/a,e2").out()).contains("\"ip\": \"y\"");
         assertThat(shell.run("revtree get /devices/leaf1").out())
                 .contains("console_ports", "\"9007199254740993\"", "revtree:sealed:");
-        assertThat(shell.run("revtree import devices /devices --key-file net.key").out())
+        assertThat(shell.run("revtree import devices /devices --key-file net.key")
+                        .out())
                 .isEmpty();
         assertThat(shell.run("revtree schema").out()).contains("option (revtree.plain_spelling) = true;");
         new CommandLineRun(folder.resolve("other"))
@@ -109,7 +101,8 @@ class InferTest {
                         "repeated Policy policies = 9 [(revtree.merge_key) = \"name\"];",
                         "repeated Address addresses = 10;",
                         "google.protobuf.Value vlan",
-                        "optional double height", "plain_spelling");
+                        "optional double height",
+                        "plain_spelling");
     }
 
     @Test
@@ -170,14 +163,14 @@ class InferTest {
     void everyDifferenceOfAnExportIsListed() {
         revtree.file(
                 "in/a.yaml",
-                "{mode: 010, up: yes, version: 1.10, mtu: 1, tags: [a], note: a, day: 2024-01-31, free: [[no]]}");
+                "{mode: 010, up: yes, version: 1.10, wait: 60.0, mtu: 1, tags: [a], note: a, day: 2024-01-31, free: [[no]]}");
         revtree.file("in/b.yaml", "{up: null, mtu: null, tags: [], note: ~, extra: {}}");
         Result inferred = shell.run("revtree infer in");
         assertThat(listed(inferred, "keys that are added")).containsExactly("name");
         assertThat(listed(inferred, "nulls and empty")).containsExactly("up");
         assertThat(listed(inferred, "values that become texts")).containsExactly("mode");
         assertThat(listed(inferred, "yes, no")).containsExactly("up");
-        assertThat(listed(inferred, "numbers that lose")).containsExactly("version");
+        assertThat(listed(inferred, "numbers that lose")).containsExactly("version", "wait");
         assertThat(listed(inferred, "free JSON that import refuses")).containsExactly("free[*]");
         assertThat(inferred.out()).contains("Value mtu", "ListValue tags", "Value note", "Struct extra", "string day");
     }
@@ -235,5 +228,4 @@ class InferTest {
         revtree.run("infer", folder.resolve("none").toString()).fails(1, "does not exist");
         revtree.run("infer", revtree.file("t.csv", "a,a\n1,2\n").toString()).fails(1, "t.csv: columns 1 and 2");
     }
-
 }

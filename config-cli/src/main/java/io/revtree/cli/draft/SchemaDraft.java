@@ -205,8 +205,10 @@ public final class SchemaDraft {
         if (field.isMapField()) {
             DescriptorProto.Builder owner =
                     message("." + field.getContainingType().getFullName());
-            owner.removeNestedType(owner.getNestedTypeBuilderList()
-                    .indexOf(message("." + field.getMessageType().getFullName())));
+            owner.removeNestedType(owner.getNestedTypeList().stream()
+                    .map(DescriptorProto::getName)
+                    .toList()
+                    .indexOf(field.getMessageType().getName()));
         }
         setType(file, field(field), type.item(), type.cardinality() == Cardinality.LIST);
         setOptions(

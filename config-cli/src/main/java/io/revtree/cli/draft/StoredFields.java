@@ -2,7 +2,6 @@ package io.revtree.cli.draft;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;
@@ -82,8 +81,6 @@ public final class StoredFields {
                         .anyMatch(field.getOptions().getUnknownFields()::hasField)
                 || (type != null && type.getOptions().getUnknownFields().hasField(VALUE_RULES));
     }
-
-
 
     /** Returns the {@linkplain InferredNames#folded folded} names that a new field of a message cannot have. */
     public static Set<String> takenNames(Descriptor type) {

@@ -1,11 +1,11 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.proto.InferenceStamp;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.proto.InferenceStamp;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.text.Text;
@@ -83,11 +83,12 @@ public final class InferCommand extends ServiceCommand {
         ExtendedSchema schema = new SchemaExtender(
                         isExtension ? stored() : SchemaExtender.emptySchema(), guesses, terminal())
                 .sources(sources, path, encoding, skipped);
-if (isExtension) { Schema unused = schema.schema(); // refuses a mark on a field that cannot be sealed
-}
+        if (isExtension) {
+            Schema unused = schema.schema(); // refuses a mark on a field that cannot be sealed
+        }
         if (!isExtension) {
             out.line("// Inferred by revtree infer. Check the types, keys and secrets before the first import.");
-out.line(InferenceStamp.of(schema.text()));
+            out.line(InferenceStamp.of(schema.text()));
         }
         if (descriptorSet == null) {
             schema.text().lines().forEach(out::line);

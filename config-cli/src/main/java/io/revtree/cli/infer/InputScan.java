@@ -217,12 +217,18 @@ final class InputScan {
             throw new CommandFault(file.name() + " has no heading that is a field of "
                     + declared.type().getFullName() + "; put names above the columns");
         }
-        if (declared != null && !declared.children().isEmpty() && table.header().cells().stream().anyMatch("_path"::equalsIgnoreCase)) {
- throw new CommandFault(file.name() + " has the column _path, so its rows can be of several types; give the path of their container, and leave that column out with --skip _path");
-}
-try {
+        if (declared != null
+                && !declared.children().isEmpty()
+                && table.header().cells().stream().anyMatch("_path"::equalsIgnoreCase)) {
+            throw new CommandFault(
+                    file.name()
+                            + " has the column _path, so its rows can be of several types; give the path of their container, and leave that column out with --skip _path");
+        }
+        try {
             InferredChild child = new TableShape(table).child(Path.of(file.name()), name);
-if (declared != null) { WiderTypes.ignoreReadableColumns(table, declared.type(), child.shape()); }
+            if (declared != null) {
+                WiderTypes.ignoreReadableColumns(table, declared.type(), child.shape());
+            }
             return declared == null
                     ? child
                     : new InferredChild(

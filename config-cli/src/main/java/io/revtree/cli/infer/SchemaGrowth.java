@@ -1,6 +1,5 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.draft.InferredType.Cardinality;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -10,6 +9,7 @@ import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredMessage.InferredField;
 import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.InferredType;
+import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.cli.draft.SchemaDraft;
 import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.terminal.CommandFault;
@@ -308,9 +308,11 @@ final class SchemaGrowth {
                             + " would lose its rules; correct the input, or change the field in the schema and run revtree migrate");
         }
         if (!isPlain(field.getFile()) && type.isFree() && InferredType.of(field).equals(type.as(Cardinality.LIST))) {
- throw new CommandFault(place.path() + " is not always a list, and a migration would unwrap the stored ones; correct the input, or give " + field.getFile().getName() + " the option (revtree.plain_spelling)");
-}
-draft.widen(field, type);
+            throw new CommandFault(place.path()
+                    + " is not always a list, and a migration would unwrap the stored ones; correct the input, or give "
+                    + field.getFile().getName() + " the option (revtree.plain_spelling)");
+        }
+        draft.widen(field, type);
         notes.accept(
                 InferenceNote.MIGRATION,
                 place.path() + ": " + field.getFullName() + " from "

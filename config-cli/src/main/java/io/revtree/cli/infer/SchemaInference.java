@@ -50,14 +50,14 @@ final class SchemaInference {
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
     private final GuessOptions guesses;
 
-/** Whether the file has plain spelling, without which only texts can be sealed. */
-private final boolean isPlain;
-
+    /** Whether the file has plain spelling, without which only texts can be sealed. */
+    private final boolean isPlain;
 
     /** The properties that places must have in common to share a message. */
     private record Signature(Set<InferredField> fields, String noun) {}
 
-    SchemaInference(GuessOptions guesses, boolean isPlain, BiConsumer<InferenceNote, String> notes) { this.isPlain = isPlain;
+    SchemaInference(GuessOptions guesses, boolean isPlain, BiConsumer<InferenceNote, String> notes) {
+        this.isPlain = isPlain;
         this.guesses = guesses;
         this.notes = notes;
     }
@@ -104,8 +104,10 @@ private final boolean isPlain;
         shape.members.forEach((name, member) -> {
             DataPlace place = places.apply(name);
             guesses.overruleSecret(member, place);
-            if ((!isPlain || shape.has(ValueTrait.COLUMNS)) && member.has(ValueTrait.SECRET) && member.isOnly(ValueTrait.NUMBER)) {
-member.traits.add(ValueTrait.AMBIGUOUS); // makes it a text
+            if ((!isPlain || shape.has(ValueTrait.COLUMNS))
+                    && member.has(ValueTrait.SECRET)
+                    && member.isOnly(ValueTrait.NUMBER)) {
+                member.traits.add(ValueTrait.AMBIGUOUS); // makes it a text
             }
             InferredType type = key.contains(name) && member.isOnly(ValueTrait.TEXT)
                     ? InferredType.of("string").as(Cardinality.ALWAYS)

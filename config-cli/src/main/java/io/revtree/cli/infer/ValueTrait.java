@@ -55,7 +55,7 @@ enum ValueTrait {
     private static final int DOUBLE_BITS = 53;
     private static final int NUMBER_LENGTH_MAX = 100;
     private static final Pattern INTEGER = Pattern.compile("[-+]?\\d++");
-    private static final Pattern ODD_FRACTION = Pattern.compile("\\.\\d+0$|^\\d+[eE]\\d|\\d{18}");
+    private static final Pattern ODD_FRACTION = Pattern.compile("\\.\\d*0$|^\\d+[eE]\\d|\\d{18}");
 
     private static final Pattern NUMBER_OR_BOOL =
             Pattern.compile("true|false|NaN|-?(Infinity|(0|[1-9]\\d*+)(\\.\\d++)?)");

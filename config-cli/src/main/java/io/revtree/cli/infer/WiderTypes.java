@@ -1,13 +1,13 @@
 package io.revtree.cli.infer;
 
-import io.revtree.service.table.CsvTable;
-import java.util.Map;
-import java.util.regex.Pattern;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.cli.draft.StoredFields;
+import io.revtree.service.table.CsvTable;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The choice of the narrowest type that holds both the values of a stored field and those of a shape. */
 enum WiderTypes {
@@ -19,22 +19,32 @@ enum WiderTypes {
     CELLS;
 
     /** The cells that an import reads into a stored field, although a new column of them would be a text. */
-private static final Map<FieldDescriptor.JavaType, String> READABLE_CELLS = Map.of(
- FieldDescriptor.JavaType.BOOLEAN, "true|false|yes|no|0|1",
- FieldDescriptor.JavaType.INT, "0|[1-9]\\d{0,8}", FieldDescriptor.JavaType.LONG, "0|[1-9]\\d{0,17}",
- FieldDescriptor.JavaType.DOUBLE, "-?(0|[1-9]\\d{0,14})(,\\d++|\\.0|\\.\\d*[1-9])?");
+    private static final Map<FieldDescriptor.JavaType, String> READABLE_CELLS = Map.of(
+            FieldDescriptor.JavaType.BOOLEAN,
+            "true|false|yes|no|0|1",
+            FieldDescriptor.JavaType.INT,
+            "0|[1-9]\\d{0,8}",
+            FieldDescriptor.JavaType.LONG,
+            "0|[1-9]\\d{0,17}",
+            FieldDescriptor.JavaType.DOUBLE,
+            "-?(0|[1-9]\\d{0,14})(,\\d++|\\.0|\\.\\d*[1-9])?");
 
-/** Makes the columns count as empty that fit their stored fields in a spreadsheet's spelling, such as {@code yes} or {@code 1,5}. */
-static void ignoreReadableColumns(CsvTable table, Descriptor type, DataShape rows) {
- rows.members.forEach((heading, column) -> {
-  FieldDescriptor field = StoredFields.named(type, heading, true);
-  int position = table.header().cells().indexOf(heading);
-  String readable = field == null || position < 0 ? null : READABLE_CELLS.get(field.getJavaType());
-  if (readable != null && table.rows().stream().map(row -> row.cell(position)).allMatch(Pattern.compile("|null|(?i)" + readable).asMatchPredicate())) { column.count = 0; }
- });
-}
+    /** Makes the columns count as empty that fit their stored fields in a spreadsheet's spelling, such as {@code yes} or {@code 1,5}. */
+    static void ignoreReadableColumns(CsvTable table, Descriptor type, DataShape rows) {
+        rows.members.forEach((heading, column) -> {
+            FieldDescriptor field = StoredFields.named(type, heading, true);
+            int position = table.header().cells().indexOf(heading);
+            String readable = field == null || position < 0 ? null : READABLE_CELLS.get(field.getJavaType());
+            if (readable != null
+                    && table.rows().stream()
+                            .map(row -> row.cell(position))
+                            .allMatch(Pattern.compile("|null|(?i)" + readable).asMatchPredicate())) {
+                column.count = 0;
+            }
+        });
+    }
 
-/** Returns the type for a field, which is its own if the shape fits. */
+    /** Returns the type for a field, which is its own if the shape fits. */
     InferredType of(FieldDescriptor field, DataShape shape) {
         InferredType type = InferredType.of(field);
         if (this == CELLS
