@@ -98,7 +98,7 @@ class TablesTest {
 
         assertThat(load("name,vlan,role,mtu,Labels.Site,BGP.ASN\na,5,,null,null,65001\nc,3\n")
                         .err())
-                .isEqualTo("revtree: 2 rows: 1 node added, 2 values overwritten, 2 newly set\n");
+                .isEqualTo("revtree: stdin:2:5: Labels.Site gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does\n" + "revtree: 2 rows: 1 node added, 2 values overwritten, 2 newly set\n");
 
         assertThat(JsonParser.parseString(revtree.run("export").out())).isEqualTo(JsonParser.parseString("""
                 {devs: [{name: a, vlan: 5, role: LEAF, bgp: {asn: 65001}, labels: {rack: r1, Site: 'null'}, ports: [{no: 1}]},
@@ -145,7 +145,7 @@ class TablesTest {
                         "9:9",
                         "10:2",
                         "10:3",
-                        "revtree: stdin has 17 errors; nothing was committed; --skip HEADING leaves a column out");
+                        "revtree: stdin has 17 errors; nothing was committed; --skip HEADING leaves a column out, and revtree import --extend adds it to the schema");
         assertThat(result.err())
                 .contains("did you mean role?", "1.23E+11 was mangled", "is in row 4 too")
                 .doesNotContain("4.56");

@@ -61,9 +61,10 @@ final class LikelyKeys {
         return columns.stream().filter(isCandidate).map(name -> List.of(name)).filter(this::isUnique).findFirst();
     }
 
-    /** Returns the fewest leading columns that are unique. Only if they are too many, needless ones are left out. */
+    /** Returns the fewest leading columns that are unique, with a name among them if one is near. Only if they are too many, needless ones are left out. */
     private Optional<List<String>> leading(List<String> names) {
-        List<String> key = IntStream.rangeClosed(1, Math.min(names.size(), LEADING_COLUMNS_MAX))
+        int throughName = IntStream.rangeClosed(1, Math.min(names.size(), KEY_COLUMNS_MAX)).filter(count -> IS_ID.test(names.get(count - 1))).findFirst().orElse(1);
+List<String> key = IntStream.rangeClosed(throughName, Math.min(names.size(), LEADING_COLUMNS_MAX))
                 .mapToObj(count -> names.subList(0, count))
                 .filter(this::isUnique)
                 .findFirst()

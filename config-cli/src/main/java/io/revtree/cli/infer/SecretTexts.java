@@ -21,7 +21,7 @@ final class SecretTexts {
             "((sk-)?(ssh|ecdsa)-\\S++ )?AAAA(B3NzaC1|C3NzaC1|E2VjZHNh)|ssh-(rsa|dss|ed25519) |-----BEGIN (CERTIFICATE|(\\w++ )?PUBLIC KEY)");
 
     /** A variable without a default, which might be the secret; a command's output; a template; the path of a key file. */
-private static final Pattern REFERENCE = Pattern.compile("\\$\\$?([A-Z_]++|\\{[\\w.]++(:-?)?}|\\(\\w++([) ].*+)?)|\\{\\{([^{}'\"]*+}})?"
+private static final Pattern REFERENCE = Pattern.compile("\\$\\$?([A-Z_]++|\\{[\\w.]++((:-?)?}|:-\\$\\(.*+)|\\(\\w++([) ].*+)?)|\\{\\{([^{}'\"]*+}})?"
  + "|/run/secrets/\\S++|/[\\w./-]+\\.(key|pem)");
 
 private static final Pattern WORDS = Pattern.compile("[a-z]++([-_.]([a-z]++|\\d{1,3}+)){0,9}");

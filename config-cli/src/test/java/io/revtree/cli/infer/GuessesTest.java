@@ -85,6 +85,7 @@ class GuessesTest {
                 signing_key: "-----BEGIN PUBLIC KEY----- abc"
                 wg: {keys: {public: xK9a}}
                 gpio_pin: 17
+                command: PGPASSWORD="${PGPASSWORD:-$(cat pw)}" pg_dump
                 client-key: /etc/ssl/client.pem
                 test: ping --password="$$(cat /run/pw)"
                 keyPasswordSecretKey: key-password
@@ -141,7 +142,8 @@ class GuessesTest {
         assertThat(key("device,name,mtu\nsw1,ge1,1\nsw1,ge2,1")).containsExactly("device", "name");
         assertThat(key("a_device,a_type,a_name\nsw1,port,ge1\nsw1,port,ge2")).containsExactly("a_device", "a_name");
         assertThat(key("role,name,mtu\nleaf,a,1\nleaf,b,1")).containsExactly("name");
-        assertThat(key("site,id\nfaro,1\nfaro,2")).containsExactly("id");
+        assertThat(key("site,name\nfaro,cellar\nporto,cellar")).containsExactly("site", "name");
+assertThat(key("site,id\nfaro,1\nfaro,2")).containsExactly("id");
     }
 
     @Test

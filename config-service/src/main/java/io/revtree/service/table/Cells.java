@@ -1,6 +1,6 @@
 package io.revtree.service.table;
 
-import io.revtree.internal.proto.json.FreeJson;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.NumberTexts;
 import com.google.gson.JsonArray;
 import java.util.Objects;
@@ -66,7 +66,9 @@ public final class Cells {
             return "";
         }
         FieldDescriptor field = value.field();
-String text = field != null && (value.value() instanceof Double || value.value() instanceof Float) && (isNative || FreeJson.hasPlainSpelling(field)) ? value.codec().nativeForm().element(field, value.value()).getAsString() : FieldAssignment.spelled(value);
+FieldDescriptor scalar = scalarOf(value);
+boolean isFraction = scalar != null && (scalar.getJavaType() == JavaType.DOUBLE || scalar.getJavaType() == JavaType.FLOAT);
+String text = field != null && isFraction && value.element().isJsonPrimitive() && (isNative || FileForm.hasPlainSpelling(field.getFile())) ? value.codec().nativeForm().element(field, value.value()).getAsString() : FieldAssignment.spelled(value);
         return !value.isText() && IS_NUMBER.matcher(text).matches() ? text : guarded(text);
     }
 

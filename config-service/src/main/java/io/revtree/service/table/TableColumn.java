@@ -1,6 +1,6 @@
 package io.revtree.service.table;
 
-import io.revtree.internal.proto.json.FreeJson;
+import io.revtree.internal.proto.json.FileForm;
 import java.util.StringJoiner;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -79,7 +79,7 @@ static String headingOf(String path, Descriptor type) {
     Descriptor owner = type;
     for (String name : path.split("\\.", -1)) {
         FieldDescriptor field = owner.findFieldByName(name);
-        heading.add(field.toProto().hasJsonName() && FreeJson.hasPlainSpelling(field) ? field.getJsonName() : name);
+        heading.add(field.toProto().hasJsonName() && FileForm.hasPlainSpelling(field.getFile()) ? field.getJsonName() : name);
         owner = FieldValues.hasFields(field) ? field.getMessageType() : owner;
     }
     return withProtoNames(heading.toString(), type).equals(path) ? heading.toString() : path;

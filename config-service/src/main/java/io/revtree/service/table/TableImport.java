@@ -142,7 +142,7 @@ private int added;
         faults.refuse(
                 name,
                 listener,
-                "; nothing was committed" + (header.hasRefused() ? "; --skip HEADING leaves a column out" : ""));
+                "; nothing was committed" + (header.hasRefused() ? "; --skip HEADING leaves a column out, and revtree import --extend adds it to the schema" : ""));
         return edits;
     }
 

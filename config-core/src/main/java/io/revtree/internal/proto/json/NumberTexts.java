@@ -31,7 +31,7 @@ private static final Set<JavaType> NUMBERS = EnumSet.range(JavaType.INT, JavaTyp
                 && text.isString()
                 && NUMBERS.contains(field.getJavaType())
                 && (hasLeadingZero(text.getAsString()) || hasFinalZero(text.getAsString()))
-                && FreeJson.hasPlainSpelling(field)) {
+                && FileForm.hasPlainSpelling(field.getFile())) {
             throw new UnfitJsonException(json,
                     "would lose a zero in a number; write a plain number, or widen the field, for which infer --extend prints a schema");
         }
