@@ -193,7 +193,7 @@ class NativeFormTest {
         load(FILES, "zones", ZONE + "# the end\n");
         Path file = folder.resolve("d/zones/a.yaml");
         out("import ./d/zones/a.yaml /zones/b");
-        out("set /zones/a file_content.www.ttl=3");
+        out("set /zones/a file_content[\"www\"].ttl=3");
         out("export --dir ./d --split /zones/* --force");
         assertThat(file).hasContent(ZONE.replace("2", "3") + "# the end\n");
         assertThat(folder.resolve("d/zones/b.yaml")).hasContent(ZONE);

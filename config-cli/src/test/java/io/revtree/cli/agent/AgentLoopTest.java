@@ -391,7 +391,7 @@ class AgentLoopTest {
         Files.writeString(out(), "old");
         try (WantedFile other = new WantedFile(out(), DurableFiles.PRIVATE)) {
             other.backUp();
-            other.write(JsonParser.parseString("{wanted: {vlan: 9}}").getAsJsonObject());
+            other.write(JsonParser.parseString("{wanted: 7}").getAsJsonObject());
             assertThatThrownBy(this::run).hasMessageContaining("another agent");
         }
         assertThat(out()).hasContent("7");
