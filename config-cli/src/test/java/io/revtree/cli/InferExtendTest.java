@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.revtree.cli.CommandLineRun.Result;
+import io.revtree.server.Role;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -207,5 +209,18 @@ class InferExtendTest {
         file("in/a.yaml", "max-bytes: 1");
         shell.extend("in");
         assertNative("/in/a", "{max-bytes: 1}");
+    }
+
+    @Test
+    void aReaderGetsTheSameExtensionFromAServer() throws IOException {
+        file("in/a.yaml", "mtu: 1");
+        shell.adopt("in");
+        file("in/b.yaml", "role: spine");
+        String expected = shell.run("revtree infer --extend in").out();
+        try (ServedStore served = new ServedStore(shell.revtree, null)) {
+            String directory = folder.resolve("in").toString();
+            Result result = served.shell("anna", Role.READ).run("infer", "--extend", directory);
+            assertThat(result.out()).as("%s", result).isEqualTo(expected);
+        }
     }
 }
