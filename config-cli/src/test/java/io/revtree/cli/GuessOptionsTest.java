@@ -1,11 +1,13 @@
 package io.revtree.cli;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.cli.CommandLineRun.Result;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import io.revtree.cli.CommandLineRun.Result;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Tests the options that overrule guesses, and the warning of unmarked secrets. */
 class GuessOptionsTest {
     private final CommandLineRun revtree;
@@ -15,7 +17,8 @@ class GuessOptionsTest {
     GuessOptionsTest(@TempDir Path folder) {
         this.revtree = new CommandLineRun(folder);
         this.directory = folder.resolve("d").toString();
-        this.table = revtree.file("t.csv", "Name,Serial No.,Load\na,x,0.5\nb,y,1").toString();
+        this.table =
+                revtree.file("t.csv", "Name,Serial No.,Load\na,x,0.5\nb,y,1").toString();
         revtree.file("d/a.yaml", """
                 site: {faro: {otp: a}, porto: {mtu: 1}}
                 env: {TOKEN: none, TZ: UTC}
@@ -26,24 +29,34 @@ class GuessOptionsTest {
     }
 
     private Result infer(String... options) {
-        return revtree.run(Stream.concat(Stream.of("infer", directory, table), Stream.of(options)).toArray(String[]::new));
+        return revtree.run(Stream.concat(Stream.of("infer", directory, table), Stream.of(options))
+                .toArray(String[]::new));
     }
 
     @Test
     void optionsSpellPlacesAsTheFindingsDo() {
         assertThat(infer().err()).contains("/t=name", "/d/* users=name", "/d/* env.TOKEN");
 
-        Result result = infer("--map-at=/d/* site", "--secret=/d/* site[*].otp", "--no-secret=/d/* env.TOKEN",
-                "--key=/t=serial_no,Name", "--key=/d/* users=login");
+        Result result = infer(
+                "--map-at=/d/* site",
+                "--secret=/d/* site[*].otp",
+                "--no-secret=/d/* env.TOKEN",
+                "--key=/t=serial_no,Name",
+                "--key=/d/* users=login");
 
-        assertThat(result.out()).contains("map<string, Site> site", "\"serial_no,name\"", "merge_key) = \"login\"")
-                .containsPattern("otp = .*secret").containsOnlyOnce("(revtree.secret)");
+        assertThat(result.out())
+                .contains("map<string, Site> site", "\"serial_no,name\"", "merge_key) = \"login\"")
+                .containsPattern("otp = .*secret")
+                .containsOnlyOnce("(revtree.secret)");
     }
 
     @Test
     void aWholeMapStaysPlainAndKeysCanBeLeftOut() {
-        assertThat(infer("--no-secret=/d/* env", "--key=/t=", "--key=/d/* users=").out())
-                .contains("map<string, string> env").doesNotContain("(revtree.secret)", "merge_key").containsOnlyOnce("key: ");
+        assertThat(infer("--no-secret=/d/* env", "--key=/t=", "--key=/d/* users=")
+                        .out())
+                .contains("map<string, string> env")
+                .doesNotContain("(revtree.secret)", "merge_key")
+                .containsOnlyOnce("key: ");
     }
 
     @Test
@@ -63,11 +76,18 @@ class GuessOptionsTest {
     @Test
     void anImportNamesUnmarkedSecretsWithoutTheirValues() {
         Path schema = revtree.file("s.proto", infer("--no-secret=/d/* env").out());
-        revtree.run("init", "--schema", schema.toString(), "--root", "config.Root").commit();
-        revtree.file("d/a.yaml", "{env: {DB_PASSWORD: hunter2, TOKEN: '', TZ: UTC}, free: {v: [{name: TOKEN, value: hunter2}]}}");
+        revtree.run("init", "--schema", schema.toString(), "--root", "config.Root")
+                .commit();
+        revtree.file(
+                "d/a.yaml",
+                "{env: {DB_PASSWORD: hunter2, TOKEN: '', TZ: UTC}, free: {v: [{name: TOKEN, value: hunter2}]}}");
         revtree.file("t.csv", "Name,Serial No.\na,ftp://u:hunter2@host");
 
-        assertThat(revtree.run("import", directory, "/d").err()).contains(": env.DB_PASSWORD, free.v[*].value;").doesNotContain("hunter2");
-        assertThat(revtree.run("import", table, "/t").err()).contains("plain text: serial_no;").doesNotContain("hunter2");
+        assertThat(revtree.run("import", directory, "/d").err())
+                .contains(": env.DB_PASSWORD, free.v[*].value;")
+                .doesNotContain("hunter2");
+        assertThat(revtree.run("import", table, "/t").err())
+                .contains("plain text: serial_no;")
+                .doesNotContain("hunter2");
     }
 }

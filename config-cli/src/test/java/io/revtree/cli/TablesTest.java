@@ -98,7 +98,9 @@ class TablesTest {
 
         assertThat(load("name,vlan,role,mtu,Labels.Site,BGP.ASN\na,5,,null,null,65001\nc,3\n")
                         .err())
-                .isEqualTo("revtree: stdin:2:5: Labels.Site gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does\n" + "revtree: 2 rows: 1 node added, 2 values overwritten, 2 newly set\n");
+                .isEqualTo(
+                        "revtree: stdin:2:5: Labels.Site gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does\n"
+                                + "revtree: 2 rows: 1 node added, 2 values overwritten, 2 newly set\n");
 
         assertThat(JsonParser.parseString(revtree.run("export").out())).isEqualTo(JsonParser.parseString("""
                 {devs: [{name: a, vlan: 5, role: LEAF, bgp: {asn: 65001}, labels: {rack: r1, Site: 'null'}, ports: [{no: 1}]},
@@ -409,31 +411,41 @@ class TablesTest {
         assertThat(load("name,password,serial_no\nc,x,1,\nd,x,2,").err()).doesNotContain("more cells");
     }
 
+    @Test
+    void anInferredTableComesBackWithItsHeadingsAndNumbers(@TempDir Path other) {
+        String table =
+                "Größe,Name,站点,Serial No.,Note,2025,BGP.ASN,rackUnit\n1,a,x,s,,20000000,1,4\n0.5,b,y,t,,0.0001,2,5\n";
+        CommandLineRun tree = new CommandLineRun(other);
+        String file = tree.file("t.csv", table).toString();
+        tree.run(
+                        "init",
+                        "--root",
+                        "config.Root",
+                        "--schema",
+                        tree.file("t.proto", tree.run("infer", file).out()).toString())
+                .commit();
+        tree.run("import", file, "/t");
+
+        assertThat(tree.run("find", "/t/*", "--format", "csv", "--native").out())
+                .isEqualTo(table);
+        assertThat(tree.run("find", "/t/*", "--format", "csv").out())
+                .startsWith("Name,Größe,站点,Serial No.,2025,BGP.ASN,rackUnit\na,1,x,s,20000000,");
+        for (String text : List.of("01234", "1.10")) {
+            tree.runWith("{Name: c, Größe: '" + text + "'}", "import", "-", "/t/c", "--format", "yaml")
+                    .fails(1, "would lose a zero");
+        }
+        tree.run("set", "/t/a", "grosse=1.10").commit();
+        fill("devs: [{name: a, power: '1.10'}]"); // without plain_spelling, as protobuf reads it
+    }
 
     @Test
-void anInferredTableComesBackWithItsHeadingsAndNumbers(@TempDir Path other) {
-    String table = "Größe,Name,站点,Serial No.,Note,2025,BGP.ASN,rackUnit\n1,a,x,s,,20000000,1,4\n0.5,b,y,t,,0.0001,2,5\n";
-    CommandLineRun tree = new CommandLineRun(other);
-    String file = tree.file("t.csv", table).toString();
-    tree.run("init", "--root", "config.Root", "--schema", tree.file("t.proto", tree.run("infer", file).out()).toString()).commit();
-    tree.run("import", file, "/t");
-
-    assertThat(tree.run("find", "/t/*", "--format", "csv", "--native").out()).isEqualTo(table);
-    assertThat(tree.run("find", "/t/*", "--format", "csv").out()).startsWith("Name,Größe,站点,Serial No.,2025,BGP.ASN,rackUnit\na,1,x,s,20000000,");
-    for (String text : List.of("01234", "1.10")) {
-        tree.runWith("{Name: c, Größe: '" + text + "'}", "import", "-", "/t/c", "--format", "yaml").fails(1, "would lose a zero");
-    }
-    tree.run("set", "/t/a", "grosse=1.10").commit();
-    fill("devs: [{name: a, power: '1.10'}]"); // without plain_spelling, as protobuf reads it
-}
-
-@Test
     void aNumberDoesNotLoseZerosInSilence() {
-        assertThat(load("name,vlan,power\na,0123,-01.5").err()).contains("stdin:2:2: vlan: 0123 would lose", "stdin:2:3:", "2 errors");
-        assertThat(load("name,vlan,power\na,0,1.10\nb,10,2.50").err()).containsOnlyOnce("final zero").contains("stdin:2:3: power");
+        assertThat(load("name,vlan,power\na,0123,-01.5").err())
+                .contains("stdin:2:2: vlan: 0123 would lose", "stdin:2:3:", "2 errors");
+        assertThat(load("name,vlan,power\na,0,1.10\nb,10,2.50").err())
+                .containsOnlyOnce("final zero")
+                .contains("stdin:2:3: power");
     }
-
-
 
     @Test
     void theWordNullInATextGetsAWarning() {
@@ -442,7 +454,9 @@ void anInferredTableComesBackWithItsHeadingsAndNumbers(@TempDir Path other) {
 
     @Test
     void theAdviceForAListIsACell() {
-        assertThat(load("name,tags\na,\"red, blue\"").err()).contains("[\"red\",\"blue\"]").doesNotContain("tags=");
+        assertThat(load("name,tags\na,\"red, blue\"").err())
+                .contains("[\"red\",\"blue\"]")
+                .doesNotContain("tags=");
     }
 
     @Test
@@ -451,5 +465,4 @@ void anInferredTableComesBackWithItsHeadingsAndNumbers(@TempDir Path other) {
         assertThat(load("name,vlan\nc,3\n(1 row)").err()).contains("row 3 counts the rows");
         assertThat(export("/devs/*")).isEqualTo("name,vlan\na,1\nb,2\nc,3\n");
     }
-
 }

@@ -2,15 +2,16 @@ package io.revtree.cli.infer;
 
 import io.revtree.cli.draft.InferredNames;
 import io.revtree.service.table.Cells;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.Map;
+import io.revtree.service.table.CsvTable.Row;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import io.revtree.service.table.CsvTable.Row;
+import java.util.stream.IntStream;
+
 /**
  * The guess which columns identify the rows of a table. In doubt a column stays in the key, since a later row replaces another one if the
  * key is too short.
@@ -19,9 +20,11 @@ final class LikelyKeys {
     private static final int KEY_COLUMNS_MAX = 4;
     private static final int LEADING_COLUMNS_MAX = 8;
     private static final Predicate<String> IS_ID = named("id|name|hostname");
-    private static final Predicate<String> IS_DEVICE = named("(.*_)?(device|host|node|switch|router|machine)(_?name|_a)?");
+    private static final Predicate<String> IS_DEVICE =
+            named("(.*_)?(device|host|node|switch|router|machine)(_?name|_a)?");
     private static final Predicate<String> IS_PART = named("(.*_)?(port|interface|name)(_a)?");
-    private static final Predicate<String> IS_ATTRIBUTE = named("(.*_)?(type|kind|role|status|state|description|comment)");
+    private static final Predicate<String> IS_ATTRIBUTE =
+            named("(.*_)?(type|kind|role|status|state|description|comment)");
 
     private final List<Row> rows;
     private final Map<String, Integer> positions;
@@ -41,7 +44,8 @@ final class LikelyKeys {
     /** Returns the columns of the key; none if no few columns tell the rows apart. */
     List<String> key() {
         // People put the identifying columns first; a later one is often unique by chance.
-        List<String> identifying = columns.stream().filter(IS_ATTRIBUTE.negate()).toList();
+        List<String> identifying =
+                columns.stream().filter(IS_ATTRIBUTE.negate()).toList();
         return partOfDevice(identifying)
                 .or(() -> single(IS_ID))
                 .or(() -> leading(identifying))
@@ -58,13 +62,20 @@ final class LikelyKeys {
     }
 
     private Optional<List<String>> single(Predicate<String> isCandidate) {
-        return columns.stream().filter(isCandidate).map(name -> List.of(name)).filter(this::isUnique).findFirst();
+        return columns.stream()
+                .filter(isCandidate)
+                .map(name -> List.of(name))
+                .filter(this::isUnique)
+                .findFirst();
     }
 
     /** Returns the fewest leading columns that are unique, with a name among them if one is near. Only if they are too many, needless ones are left out. */
     private Optional<List<String>> leading(List<String> names) {
-        int throughName = IntStream.rangeClosed(1, Math.min(names.size(), KEY_COLUMNS_MAX)).filter(count -> IS_ID.test(names.get(count - 1))).findFirst().orElse(1);
-List<String> key = IntStream.rangeClosed(throughName, Math.min(names.size(), LEADING_COLUMNS_MAX))
+        int throughName = IntStream.rangeClosed(1, Math.min(names.size(), KEY_COLUMNS_MAX))
+                .filter(count -> IS_ID.test(names.get(count - 1)))
+                .findFirst()
+                .orElse(1);
+        List<String> key = IntStream.rangeClosed(throughName, Math.min(names.size(), LEADING_COLUMNS_MAX))
                 .mapToObj(count -> names.subList(0, count))
                 .filter(this::isUnique)
                 .findFirst()
@@ -80,6 +91,8 @@ List<String> key = IntStream.rangeClosed(throughName, Math.min(names.size(), LEA
     private boolean isUnique(List<String> key) {
         List<Integer> cells = key.stream().map(positions::get).toList();
         Set<List<String>> seen = new HashSet<>();
-        return rows.stream().allMatch(row -> seen.add(cells.stream().map(row::cell).map(Cells::unguarded).toList()));
+        return rows.stream()
+                .allMatch(row -> seen.add(
+                        cells.stream().map(row::cell).map(Cells::unguarded).toList()));
     }
 }

@@ -1,27 +1,25 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.draft.InferredNames;
-import io.revtree.cli.draft.DataPlace;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
@@ -34,12 +32,13 @@ final class LikelySecrets {
                     + "s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
 
     /** A part of each name of a secret, which is much quicker to look for. */
-    private static final List<String> STEMS = List.of("pass", "secret", "token", "cred", "psk", "pw", "pin", "auth", "key", "hook", "slack", "community");
+    private static final List<String> STEMS =
+            List.of("pass", "secret", "token", "cred", "psk", "pw", "pin", "auth", "key", "hook", "slack", "community");
 
     /** Names of references to secrets, and of settings for them. */
-    private static final Pattern REFERENCE =
-            Pattern.compile("(^|_)(existing|pull|from|public|pub|authorized|max|min|num|no|use|allow|gpio|proxy_pass$"
- + "|(led|reset|relay|button|power|data|clk|cs|sda|scl|rx|tx|input|output|cpu|apt|version)_pins?)(_|$)");
+    private static final Pattern REFERENCE = Pattern.compile(
+            "(^|_)(existing|pull|from|public|pub|authorized|max|min|num|no|use|allow|gpio|proxy_pass$"
+                    + "|(led|reset|relay|button|power|data|clk|cs|sda|scl|rx|tx|input|output|cpu|apt|version)_pins?)(_|$)");
 
     /** Names that tell the content of a secret which is kept elsewhere, as in Kubernetes. */
     private static final Pattern NAMED_SECRET = Pattern.compile(
@@ -47,7 +46,8 @@ final class LikelySecrets {
 
     private static final Pattern GROUP =
             Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|string_data|secret_env|env_(\\w+_)?secret)$");
-    private static final Pattern SETTING = Pattern.compile("(user)?name|namespace|type|file|path|id|provider|source|target|mode");
+    private static final Pattern SETTING =
+            Pattern.compile("(user)?name|namespace|type|file|path|id|provider|source|target|mode");
 
     /** Owners of a member {@code key} that is the name of something, or public. */
     private static final Pattern KEY_OWNER =
@@ -73,7 +73,10 @@ final class LikelySecrets {
      */
     static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
         String value = scalars.apply("value");
-        if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) {
+        if (value != null
+                && Stream.of("name", "key")
+                        .map(scalars)
+                        .anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) {
             shape.member("value").traits.add(ValueTrait.SECRET);
         }
         DataShape data = shape.members.get("data");
@@ -87,7 +90,8 @@ final class LikelySecrets {
         shape.traits.add(ValueTrait.JUDGED);
         shape.members.forEach((name, member) -> {
             DataPlace inner = place.member(name);
-            if ((isSecretName(name) || isSecretIn(shape, place, inner.name(), member)) && !namesSecrets(inner.name(), member)) {
+            if ((isSecretName(name) || isSecretIn(shape, place, inner.name(), member))
+                    && !namesSecrets(inner.name(), member)) {
                 markScalars(member);
             }
             mark(member, inner);
@@ -98,12 +102,15 @@ final class LikelySecrets {
     /** Returns whether a member has the names of secrets, as in {@code tlsSecret: web-tls} and {@code secrets: [db-password]}. */
     private static boolean namesSecrets(String name, DataShape member) {
         DataShape values = Objects.requireNonNullElse(member.elements, member);
-        return !values.has(ValueTrait.OPAQUE) && !hasNumbers(values)
-                && ((name.equals("secrets") && member.has(ValueTrait.LIST)) || NAMED_SECRET.matcher(name).find());
+        return !values.has(ValueTrait.OPAQUE)
+                && !hasNumbers(values)
+                && ((name.equals("secrets") && member.has(ValueTrait.LIST))
+                        || NAMED_SECRET.matcher(name).find());
     }
 
     private static void markScalars(DataShape shape) {
-        boolean isPublic = shape.has(ValueTrait.PUBLIC) && !shape.has(ValueTrait.WORDS) && !shape.has(ValueTrait.OPAQUE);
+        boolean isPublic =
+                shape.has(ValueTrait.PUBLIC) && !shape.has(ValueTrait.WORDS) && !shape.has(ValueTrait.OPAQUE);
         if (shape.kinds().isEmpty() || (shape.has(ValueTrait.TEXT) && !isPublic) || hasNumbers(shape)) {
             shape.traits.add(ValueTrait.SECRET);
         }
@@ -118,7 +125,8 @@ final class LikelySecrets {
     private static boolean isSecretIn(DataShape owner, DataPlace place, String name, DataShape member) {
         String parent = place.name();
         if (GROUP.matcher(parent).find() && !REFERENCE.matcher(parent).find()) {
-            return !SETTING.matcher(InferredNames.lastWord(name)).matches() && !REFERENCE.matcher(name).find();
+            return !SETTING.matcher(InferredNames.lastWord(name)).matches()
+                    && !REFERENCE.matcher(name).find();
         }
         boolean isSnmp = place.names().stream().anyMatch(outer -> outer.contains("snmp"));
         return switch (name) {
@@ -126,7 +134,8 @@ final class LikelySecrets {
                 (member.has(ValueTrait.TEXT) || member.has(ValueTrait.AMBIGUOUS) || isSecretName(parent))
                         && !KEY_OWNER.matcher(parent).find()
                         && BESIDE_PLAIN_KEY.stream().noneMatch(owner.members::containsKey);
-            case "private", "shared", "preshared" -> InferredNames.lastWord(parent).matches("keys?|keypair");
+            case "private", "shared", "preshared" ->
+                InferredNames.lastWord(parent).matches("keys?|keypair");
             case "url", "api_url" -> InferredNames.noun(parent).matches("slack|webhook");
             case "value", "hash", "data" -> isSecretName(parent);
             case "community", "communities" -> isSnmp;
@@ -158,6 +167,4 @@ final class LikelySecrets {
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
     }
-
-
 }

@@ -7,12 +7,9 @@ import io.revtree.service.table.CsvTable;
 import io.revtree.service.text.InputException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,7 +25,8 @@ final class TableShape {
     /** Numbers that keep their spelling, unlike 007 and 1.10. */
     private static final Pattern INTEGER = Pattern.compile("0|-?[1-9]\\d{0,17}");
 
-    private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9]\\d{0,14})|-?(0|[1-9]\\d{0,6})(\\.(0|\\d{0,7}[1-9]))?");
+    private static final Pattern DECIMAL =
+            Pattern.compile("-?(0|[1-9]\\d{0,14})|-?(0|[1-9]\\d{0,6})(\\.(0|\\d{0,7}[1-9]))?");
 
     private final CsvTable table;
     private final DataShape shape = new DataShape();
@@ -47,9 +45,9 @@ final class TableShape {
         for (int i = 0; i < headings.size(); i++) {
             String heading = headings.get(i);
             if (heading.isBlank() && !cells(i).stream().allMatch(String::isBlank)) {
-throw new InputException("column " + (i + 1) + " has no heading; give it one, or remove the column");
-}
-if (heading.isBlank() || heading.equalsIgnoreCase("_path")) {
+                throw new InputException("column " + (i + 1) + " has no heading; give it one, or remove the column");
+            }
+            if (heading.isBlank() || heading.equalsIgnoreCase("_path")) {
                 continue;
             }
             if (isValue(heading, i)) { // the other cells of such a row may be secrets
@@ -65,22 +63,28 @@ if (heading.isBlank() || heading.equalsIgnoreCase("_path")) {
     }
 
     /** Returns whether a heading is a number like the cells below it, unlike a year above amounts. */
-private boolean isValue(String heading, int position) {
-    if (!NUMBER_OR_ADDRESS.matcher(heading).matches()) {
-        return false;
+    private boolean isValue(String heading, int position) {
+        if (!NUMBER_OR_ADDRESS.matcher(heading).matches()) {
+            return false;
+        }
+        List<String> cells = cells(position);
+        return YEAR.matcher(heading).matches()
+                ? table.rows().isEmpty()
+                        || 2 * cells.stream().filter(YEAR.asMatchPredicate()).count() > cells.size()
+                : cells.isEmpty()
+                        || !INTEGER.matcher(heading).matches()
+                        || cells.stream().anyMatch(NUMBER_OR_ADDRESS.asMatchPredicate());
     }
-    List<String> cells = cells(position);
-    return YEAR.matcher(heading).matches()
-        ? table.rows().isEmpty() || 2 * cells.stream().filter(YEAR.asMatchPredicate()).count() > cells.size()
-        : cells.isEmpty() || !INTEGER.matcher(heading).matches() || cells.stream().anyMatch(NUMBER_OR_ADDRESS.asMatchPredicate());
-}
 
-/** Returns the cells of a column that are not empty. */
-private List<String> cells(int position) {
-    return table.rows().stream().map(row -> row.cell(position)).filter(cell -> !cell.isEmpty()).toList();
-}
+    /** Returns the cells of a column that are not empty. */
+    private List<String> cells(int position) {
+        return table.rows().stream()
+                .map(row -> row.cell(position))
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+    }
 
-/** Returns the names from a row to a column. */
+    /** Returns the names from a row to a column. */
     private static List<String> members(String heading, Set<String> folded) {
         boolean isPath = FIELD_PATH.matcher(heading).matches()
                 && IntStream.range(0, heading.length())
@@ -117,14 +121,10 @@ private List<String> cells(int position) {
     /** Returns the table as a container of the root. */
     InferredChild child(Path file, String field) {
         LikelySecrets.mark(shape, DataPlace.ofNodes(field, true));
-        filled.keySet().removeIf(name -> Stream.of(ValueTrait.SECRET, ValueTrait.FRACTION, ValueTrait.BOOL).anyMatch(shape.member(name)::has));
-List<String> key = new LikelyKeys(table.rows(), filled).key();
+        filled.keySet()
+                .removeIf(name -> Stream.of(ValueTrait.SECRET, ValueTrait.FRACTION, ValueTrait.BOOL)
+                        .anyMatch(shape.member(name)::has));
+        List<String> key = new LikelyKeys(table.rows(), filled).key();
         return new InferredChild(file, field, shape, true, key);
     }
-
-
-
-
-
-
 }

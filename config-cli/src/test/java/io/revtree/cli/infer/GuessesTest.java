@@ -1,14 +1,16 @@
 package io.revtree.cli.infer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.revtree.cli.draft.DataPlace;
-import java.util.List;
+import io.revtree.service.table.CsvTable;
 import io.revtree.service.yaml.YamlText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.revtree.service.table.CsvTable;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Tests the guesses of secrets, maps and keys on shapes. */
 class GuessesTest {
     private static final DataPlace TOP = DataPlace.ofNodes("d", true);
@@ -32,7 +34,8 @@ class GuessesTest {
 
     private static List<String> key(String csv) {
         return new TableShape(CsvTable.read(csv.getBytes(StandardCharsets.UTF_8), "t", null, heading -> false))
-                .child(Path.of("t"), "t").key();
+                .child(Path.of("t"), "t")
+                .key();
     }
 
     @Test
@@ -65,10 +68,18 @@ class GuessesTest {
     @Test
     void secretsAreKnownByTheirValues() {
         assertThat(List.of(
-                "https://hooks.slack.com/services/T0/B0/s1", "https://chat.example/hooks/s2",
-                "jdbc:postgresql://db/x?user=u&password=s9", "https://h.example/?a=1&access_token=s",
-                "Bearer s10", "Basic dTpwYXNz", "Server=db;User=u;Password=s11", "run --db-password=x", "redis://:x@db",
-                "ghp_" + "a1".repeat(18), "eyJhbGciOiJub25lIn0.eyJhIjoxfQ.c2ln", "$6$salt$hash"))
+                        "https://hooks.slack.com/services/T0/B0/s1",
+                        "https://chat.example/hooks/s2",
+                        "jdbc:postgresql://db/x?user=u&password=s9",
+                        "https://h.example/?a=1&access_token=s",
+                        "Bearer s10",
+                        "Basic dTpwYXNz",
+                        "Server=db;User=u;Password=s11",
+                        "run --db-password=x",
+                        "redis://:x@db",
+                        "ghp_" + "a1".repeat(18),
+                        "eyJhbGciOiJub25lIn0.eyJhIjoxfQ.c2ln",
+                        "$6$salt$hash"))
                 .allMatch(text -> hasSecret("a: '" + text + "'"));
     }
 
@@ -143,7 +154,7 @@ class GuessesTest {
         assertThat(key("a_device,a_type,a_name\nsw1,port,ge1\nsw1,port,ge2")).containsExactly("a_device", "a_name");
         assertThat(key("role,name,mtu\nleaf,a,1\nleaf,b,1")).containsExactly("name");
         assertThat(key("site,name\nfaro,cellar\nporto,cellar")).containsExactly("site", "name");
-assertThat(key("site,id\nfaro,1\nfaro,2")).containsExactly("id");
+        assertThat(key("site,id\nfaro,1\nfaro,2")).containsExactly("id");
     }
 
     @Test

@@ -1,15 +1,13 @@
 package io.revtree.service.table;
 
-import io.revtree.internal.proto.json.FileForm;
-import io.revtree.internal.proto.json.NumberTexts;
 import com.google.gson.JsonArray;
-import java.util.Objects;
-import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.NumberTexts;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.value.FieldAssignment;
@@ -18,7 +16,9 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,9 +66,15 @@ public final class Cells {
             return "";
         }
         FieldDescriptor field = value.field();
-FieldDescriptor scalar = scalarOf(value);
-boolean isFraction = scalar != null && (scalar.getJavaType() == JavaType.DOUBLE || scalar.getJavaType() == JavaType.FLOAT);
-String text = field != null && isFraction && value.element().isJsonPrimitive() && (isNative || FileForm.hasPlainSpelling(field.getFile())) ? value.codec().nativeForm().element(field, value.value()).getAsString() : FieldAssignment.spelled(value);
+        FieldDescriptor scalar = scalarOf(value);
+        boolean isFraction =
+                scalar != null && (scalar.getJavaType() == JavaType.DOUBLE || scalar.getJavaType() == JavaType.FLOAT);
+        String text = field != null
+                        && isFraction
+                        && value.element().isJsonPrimitive()
+                        && (isNative || FileForm.hasPlainSpelling(field.getFile()))
+                ? value.codec().nativeForm().element(field, value.value()).getAsString()
+                : FieldAssignment.spelled(value);
         return !value.isText() && IS_NUMBER.matcher(text).matches() ? text : guarded(text);
     }
 
@@ -122,10 +128,14 @@ String text = field != null && isFraction && value.element().isJsonPrimitive() &
             problem =
                     "looks mangled by a spreadsheet; format the column as text and enter the value again, or put ' before it if it is meant";
         } else if ((isWhole || isFraction) && NumberTexts.hasLeadingZero(text)) {
-problem = "would lose its leading zero in a number; remove the zero, or make the field a string, for which infer --extend prints a schema";
-} else if (place.isWholeList() && !Objects.requireNonNull(place.field()).isMapField() && !text.startsWith("[")) {
-problem = "is not a list; write the cell in JSON, as in " + asList(mayQuote && !place.isSecret() ? text : "…,…");
-}
+            problem =
+                    "would lose its leading zero in a number; remove the zero, or make the field a string, for which infer --extend prints a schema";
+        } else if (place.isWholeList()
+                && !Objects.requireNonNull(place.field()).isMapField()
+                && !text.startsWith("[")) {
+            problem = "is not a list; write the cell in JSON, as in "
+                    + asList(mayQuote && !place.isSecret() ? text : "…,…");
+        }
         if (problem != null) {
             // A spreadsheet has dropped most digits of a number with an exponent.
             boolean isShown = !place.isSecret() && (mayQuote || (isMangled(text) && hasExponent(text)));
@@ -144,21 +154,22 @@ problem = "is not a list; write the cell in JSON, as in " + asList(mayQuote && !
     }
 
     private static String asList(String cell) {
-JsonArray list = new JsonArray();
-Stream.of(cell.split("[,;]", -1)).map(String::strip).forEach(list::add);
-return list.toString();
-}
+        JsonArray list = new JsonArray();
+        Stream.of(cell.split("[,;]", -1)).map(String::strip).forEach(list::add);
+        return list.toString();
+    }
 
-/** Returns a warning if the new value of a place may not be what its cell means; null otherwise. */
-static @Nullable String doubt(String cell, @Nullable Object value) {
-if ("null".equals(value)) {
-    return "gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does";
-}
-return (value instanceof Double || value instanceof Float) && NumberTexts.hasFinalZero(cell)
-    ? "loses a final zero; if it is a version, make the field a string" : null;
-}
+    /** Returns a warning if the new value of a place may not be what its cell means; null otherwise. */
+    static @Nullable String doubt(String cell, @Nullable Object value) {
+        if ("null".equals(value)) {
+            return "gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does";
+        }
+        return (value instanceof Double || value instanceof Float) && NumberTexts.hasFinalZero(cell)
+                ? "loses a final zero; if it is a version, make the field a string"
+                : null;
+    }
 
-private static String expected(@Nullable FieldDescriptor scalar) {
+    private static String expected(@Nullable FieldDescriptor scalar) {
         return scalar == null
                 ? "a fitting list or map in JSON"
                 : "a valid "

@@ -40,9 +40,10 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
     private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([,;\t|: ])\"?\\R");
 
     /** The last line of the result of a database query. */
-private static final Pattern ROW_COUNT = Pattern.compile("\\(\\d+ rows?( affected)?\\)|\\d+ rows? (selected|in set).*");
+    private static final Pattern ROW_COUNT =
+            Pattern.compile("\\(\\d+ rows?( affected)?\\)|\\d+ rows? (selected|in set).*");
 
-/** The number of rows from which the separator and the header are told. */
+    /** The number of rows from which the separator and the header are told. */
     private static final int SAMPLE_ROWS = 100;
 
     private static final FieldModifier WITHOUT_BLANKS = new FieldModifier() {
@@ -123,23 +124,26 @@ private static final Pattern ROW_COUNT = Pattern.compile("\\(\\d+ rows?( affecte
         List<Row> below = rows.subList(dialect.header + 1, rows.size());
         below.removeIf(row -> header.width() > 1 && row.cells.equals(header.cells)); // as in files that were joined
         Row last = below.isEmpty() ? null : below.get(below.size() - 1);
-if (last != null && last.width() == 1 && ROW_COUNT.matcher(last.cell(0)).matches()) {
-    notes.add(name + ": row " + last.number + " counts the rows, and is skipped");
-    below.remove(below.size() - 1);
-}
-CsvTable table = new CsvTable(header, below, notes);
-if (!table.hasRowNumbers()) {
-    return table;
-}
-notes.add(name + ": column 1 numbers the rows, and is skipped; to keep it, give it a heading");
-return table.withoutColumns(Set.of(0));
-}
+        if (last != null && last.width() == 1 && ROW_COUNT.matcher(last.cell(0)).matches()) {
+            notes.add(name + ": row " + last.number + " counts the rows, and is skipped");
+            below.remove(below.size() - 1);
+        }
+        CsvTable table = new CsvTable(header, below, notes);
+        if (!table.hasRowNumbers()) {
+            return table;
+        }
+        notes.add(name + ": column 1 numbers the rows, and is skipped; to keep it, give it a heading");
+        return table.withoutColumns(Set.of(0));
+    }
 
-/** Returns whether the first column has no heading, and counts from 0 or 1. */
-private boolean hasRowNumbers() {
-    return header.cell(0).isEmpty() && !rows.isEmpty()
-        && IntStream.of(0, 1).anyMatch(first -> IntStream.range(0, rows.size()).allMatch(i -> rows.get(i).cell(0).equals(Integer.toString(first + i))));
-}
+    /** Returns whether the first column has no heading, and counts from 0 or 1. */
+    private boolean hasRowNumbers() {
+        return header.cell(0).isEmpty()
+                && !rows.isEmpty()
+                && IntStream.of(0, 1)
+                        .anyMatch(first -> IntStream.range(0, rows.size())
+                                .allMatch(i -> rows.get(i).cell(0).equals(Integer.toString(first + i))));
+    }
 
     /** Returns whether any cell of a column has a comma. */
     boolean hasCommas(int column) {
@@ -152,9 +156,9 @@ private boolean hasRowNumbers() {
                 .filter(i -> headings.stream().anyMatch(header.cell(i)::equalsIgnoreCase))
                 .boxed()
                 .collect(Collectors.toSet()));
-}
+    }
 
-private CsvTable withoutColumns(Set<Integer> skipped) {
+    private CsvTable withoutColumns(Set<Integer> skipped) {
         UnaryOperator<Row> emptied = row -> new Row(
                 row.number,
                 IntStream.range(0, row.cells.size())

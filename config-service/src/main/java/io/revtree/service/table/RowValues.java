@@ -1,7 +1,5 @@
 package io.revtree.service.table;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Schema;
@@ -11,8 +9,10 @@ import io.revtree.service.value.MaskedValues;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.OneofMembers;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,7 +29,7 @@ final class RowValues {
     private final Set<FieldDescriptor> changed = new LinkedHashSet<>();
     private final OneofMembers oneofs = new OneofMembers();
     private final Map<TableColumn, String> doubts = new LinkedHashMap<>();
-private int filled;
+    private int filled;
     private int overwritten;
 
     RowValues(Schema schema, Message node, boolean mayQuote) {
@@ -69,8 +69,10 @@ private int filled;
             set(node, plain, value);
         }
         changed.addAll(outermost);
-String doubt = place.isSecret() ? null : Cells.doubt(cell, value);
-if (doubt != null) { doubts.put(column, doubt); }
+        String doubt = place.isSecret() ? null : Cells.doubt(cell, value);
+        if (doubt != null) {
+            doubts.put(column, doubt);
+        }
         if (place.value() == null) {
             filled++;
         } else {
@@ -102,9 +104,11 @@ if (doubt != null) { doubts.put(column, doubt); }
     }
 
     /** Returns the warnings about the cells that have changed a value. */
-Map<TableColumn, String> doubts() { return doubts; }
+    Map<TableColumn, String> doubts() {
+        return doubts;
+    }
 
-/** Returns the number of unset places that have got a value. */
+    /** Returns the number of unset places that have got a value. */
     int filled() {
         return filled;
     }

@@ -1,13 +1,12 @@
 package io.revtree.service.table;
 
-import io.revtree.internal.proto.json.FileForm;
-import java.util.StringJoiner;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.FieldPath;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.FieldValues;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,18 +74,21 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
     }
 
     /** Returns the heading for a path of fields: their JSON names under {@code revtree.plain_spelling}, if an import reads these back. */
-static String headingOf(String path, Descriptor type) {
-    StringJoiner heading = new StringJoiner(".");
-    Descriptor owner = type;
-    for (String name : path.split("\\.", -1)) {
-        FieldDescriptor field = owner.findFieldByName(name);
-        heading.add(field.toProto().hasJsonName() && FileForm.hasPlainSpelling(field.getFile()) ? field.getJsonName() : name);
-        owner = FieldValues.hasFields(field) ? field.getMessageType() : owner;
+    static String headingOf(String path, Descriptor type) {
+        StringJoiner heading = new StringJoiner(".");
+        Descriptor owner = type;
+        for (String name : path.split("\\.", -1)) {
+            FieldDescriptor field = owner.findFieldByName(name);
+            heading.add(
+                    field.toProto().hasJsonName() && FileForm.hasPlainSpelling(field.getFile())
+                            ? field.getJsonName()
+                            : name);
+            owner = FieldValues.hasFields(field) ? field.getMessageType() : owner;
+        }
+        return withProtoNames(heading.toString(), type).equals(path) ? heading.toString() : path;
     }
-    return withProtoNames(heading.toString(), type).equals(path) ? heading.toString() : path;
-}
 
-/** Spells the fields with which a heading begins as the schema does. The keys of maps stay as they are. */
+    /** Spells the fields with which a heading begins as the schema does. The keys of maps stay as they are. */
     private static String withProtoNames(String heading, Descriptor type) {
         StringBuilder spelled = new StringBuilder();
         String rest = heading;

@@ -1,8 +1,7 @@
 package io.revtree.service.table;
 
-import java.util.HashMap;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
@@ -21,6 +20,7 @@ import io.revtree.service.value.NodeValues;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,19 +47,21 @@ public final class TableExport {
 
     private static final String CHILDREN = "[^*]+/\\*";
 
-/** The heap for a character in its cell, in its row and in the answer. */
+    /** The heap for a character in its cell, in its row and in the answer. */
     private static final long BYTES_PER_CHAR = 12;
 
     private final Schema schema;
     private final Supplier<Stream<FoundNode>> nodes;
     private final boolean isNative;
-private final List<String> headings = new ArrayList<>();
+    private final List<String> headings = new ArrayList<>();
     private final List<Map<String, TableColumn>> columns = new ArrayList<>();
 
     /** Checks the columns of a table that is not in the native form. */
-public TableExport(TreeState state, String pattern, List<String> given, Supplier<Stream<FoundNode>> nodes) { this(state, pattern, given, false, nodes); }
+    public TableExport(TreeState state, String pattern, List<String> given, Supplier<Stream<FoundNode>> nodes) {
+        this(state, pattern, given, false, nodes);
+    }
 
-/**
+    /**
      * Checks the columns of a table.
      *
      * @param given field paths, or {@code _path}; none for {@link #identity} and all fields that a node has set, except secrets
@@ -67,21 +69,30 @@ public TableExport(TreeState state, String pattern, List<String> given, Supplier
      * @param nodes returns the rows; it is called twice if no columns are given
      * @throws io.revtree.service.request.RequestException if no node of the pattern can have a column
      */
-    public TableExport(TreeState state, String pattern, List<String> given, boolean isNative, Supplier<Stream<FoundNode>> nodes) {
+    public TableExport(
+            TreeState state, String pattern, List<String> given, boolean isNative, Supplier<Stream<FoundNode>> nodes) {
         this.schema = state.schema();
         this.nodes = nodes;
         this.isNative = isNative;
-List<Descriptor> types = schema.typesOf(pattern);
-for (String path : (given.isEmpty() ? defaultPaths(state, pattern) : given.stream()).distinct().toList()) {
-    Map<String, TableColumn> column = path.equals(TableColumn.PATH) ? Map.of() : TableColumn.byType(columns.size(), path, types, schema);
-    columns.add(column);
-    headings.add(given.isEmpty() && types.size() == 1 && !column.isEmpty() ? TableColumn.headingOf(path, types.get(0)) : path);
-}
-}
+        List<Descriptor> types = schema.typesOf(pattern);
+        for (String path : (given.isEmpty() ? defaultPaths(state, pattern) : given.stream())
+                .distinct()
+                .toList()) {
+            Map<String, TableColumn> column =
+                    path.equals(TableColumn.PATH) ? Map.of() : TableColumn.byType(columns.size(), path, types, schema);
+            columns.add(column);
+            headings.add(
+                    given.isEmpty() && types.size() == 1 && !column.isEmpty()
+                            ? TableColumn.headingOf(path, types.get(0))
+                            : path);
+        }
+    }
 
-private Stream<String> defaultPaths(TreeState state, String pattern) {
-    return isNative && pattern.matches(CHILDREN) ? setFields() : Stream.concat(identity(state, pattern).stream(), setFields());
-}
+    private Stream<String> defaultPaths(TreeState state, String pattern) {
+        return isNative && pattern.matches(CHILDREN)
+                ? setFields()
+                : Stream.concat(identity(state, pattern).stream(), setFields());
+    }
 
     /** Returns the columns that tell the nodes of a pattern apart: the key for the children of one container, and otherwise the path. */
     public static List<String> identity(TreeState state, String pattern) {
@@ -115,13 +126,15 @@ private Stream<String> defaultPaths(TreeState state, String pattern) {
             return;
         }
         Map<FieldDescriptor, Object> values = message.getAllFields();
-if (isNative) {
-    values = new HashMap<>(values);
-    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-        if (!field.isRepeated() && field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) { values.putIfAbsent(field, ""); }
-    }
-}
-values.forEach((field, value) -> {
+        if (isNative) {
+            values = new HashMap<>(values);
+            for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+                if (!field.isRepeated() && field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+                    values.putIfAbsent(field, "");
+                }
+            }
+        }
+        values.forEach((field, value) -> {
             if (schema.isSecret(field) || field.isExtension()) {
                 return;
             }

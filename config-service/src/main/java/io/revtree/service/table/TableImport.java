@@ -1,6 +1,5 @@
 package io.revtree.service.table;
 
-import java.util.TreeMap;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -28,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -53,7 +53,7 @@ public final class TableImport {
     private final @Nullable RowPaths paths;
     private final List<Edit> edits = new ArrayList<>();
     private final Map<Integer, String> warnings = new TreeMap<>();
-private int added;
+    private int added;
     private int filled;
     private int overwritten;
 
@@ -142,14 +142,19 @@ private int added;
         faults.refuse(
                 name,
                 listener,
-                "; nothing was committed" + (header.hasRefused() ? "; --skip HEADING leaves a column out, and revtree import --extend adds it to the schema" : ""));
+                "; nothing was committed"
+                        + (header.hasRefused()
+                                ? "; --skip HEADING leaves a column out, and revtree import --extend adds it to the schema"
+                                : ""));
         return edits;
     }
 
     /** Returns the doubts about the values of the {@link #edits}: the first of each column. */
-public List<String> warnings() { return List.copyOf(warnings.values()); }
+    public List<String> warnings() {
+        return List.copyOf(warnings.values());
+    }
 
-/** Returns the effect of the edits in words. */
+    /** Returns the effect of the edits in words. */
     public String summary() {
         return Text.count(table.rows().size(), "row", "rows") + ": " + Text.count(added, "node", "nodes") + " added, "
                 + Text.count(overwritten, "value", "values") + " overwritten, " + filled + " newly set";
@@ -212,8 +217,12 @@ public List<String> warnings() { return List.copyOf(warnings.values()); }
         ConfigPath path = node.path();
         Row row = Objects.requireNonNull(named.rowOf(path));
         RowValues values = assign(row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present);
-        values.doubts().forEach((column, doubt) -> warnings.computeIfAbsent(column.index(), index -> name + ":" + row.number() + ":" + (index + 1) + ": " + column.heading() + " " + doubt));
-Message whole = values.node();
+        values.doubts()
+                .forEach((column, doubt) -> warnings.computeIfAbsent(
+                        column.index(),
+                        index ->
+                                name + ":" + row.number() + ":" + (index + 1) + ": " + column.heading() + " " + doubt));
+        Message whole = values.node();
         try {
             named.checkKey(row, path, whole, present == null);
         } catch (ConfigException e) {

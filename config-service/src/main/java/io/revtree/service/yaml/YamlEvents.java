@@ -1,7 +1,5 @@
 package io.revtree.service.yaml;
 
-import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
 import io.revtree.internal.proto.json.ForeignCharacter;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.TextPosition;
@@ -10,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -110,18 +110,27 @@ final class YamlEvents {
             depth--;
         }
         return event instanceof ScalarEvent scalar ? withoutAddedBreak(scalar) : event;
-}
-
-/** Removes the line break that the parser adds to a block scalar whose last line ends the text without one. */
-private static ScalarEvent withoutAddedBreak(ScalarEvent scalar) {
-    String value = scalar.getValue();
-    boolean isBlock = scalar.getScalarStyle() == ScalarStyle.LITERAL || scalar.getScalarStyle() == ScalarStyle.FOLDED;
-    if (!isBlock || !value.endsWith("\n") || scalar.getEndMark().orElseThrow().getColumn() == 0) {
-        return scalar;
     }
-    return new ScalarEvent(scalar.getAnchor(), scalar.getTag(), scalar.getImplicit(), value.substring(0, value.length() - 1),
-        scalar.getScalarStyle(), scalar.getStartMark(), scalar.getEndMark());
-}
+
+    /** Removes the line break that the parser adds to a block scalar whose last line ends the text without one. */
+    private static ScalarEvent withoutAddedBreak(ScalarEvent scalar) {
+        String value = scalar.getValue();
+        boolean isBlock =
+                scalar.getScalarStyle() == ScalarStyle.LITERAL || scalar.getScalarStyle() == ScalarStyle.FOLDED;
+        if (!isBlock
+                || !value.endsWith("\n")
+                || scalar.getEndMark().orElseThrow().getColumn() == 0) {
+            return scalar;
+        }
+        return new ScalarEvent(
+                scalar.getAnchor(),
+                scalar.getTag(),
+                scalar.getImplicit(),
+                value.substring(0, value.length() - 1),
+                scalar.getScalarStyle(),
+                scalar.getStartMark(),
+                scalar.getEndMark());
+    }
 
     private Event parseNext() {
         try {

@@ -1,6 +1,5 @@
 package io.revtree.service.yaml;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -214,13 +214,35 @@ class YamlFormsTest {
         }
     }
 
-
     @Test
     void aBlockAtTheEndOfATextGainsNoLineBreak() {
-        Map.of("|\n  😀", "😀", ">\n  a\n  b", "a b", "|+\n  a", "a", "|-\n  a", "a", "|\n  a\n", "a\n",
-                "|\n  a\n  ", "a\n", "|\n  a\n# end", "a\n", "|\n  a  ", "a  ", "|\n  a\n   ", "a\n ", "|+\n  a\n\n ", "a\n\n")
-                .forEach((block, value) -> assertThat(new YamlText("v: " + block).parse().getAsJsonObject().get("v").getAsString())
-                        .as(block).isEqualTo(value));
+        Map.of(
+                        "|\n  😀",
+                        "😀",
+                        ">\n  a\n  b",
+                        "a b",
+                        "|+\n  a",
+                        "a",
+                        "|-\n  a",
+                        "a",
+                        "|\n  a\n",
+                        "a\n",
+                        "|\n  a\n  ",
+                        "a\n",
+                        "|\n  a\n# end",
+                        "a\n",
+                        "|\n  a  ",
+                        "a  ",
+                        "|\n  a\n   ",
+                        "a\n ",
+                        "|+\n  a\n\n ",
+                        "a\n\n")
+                .forEach((block, value) -> assertThat(new YamlText("v: " + block)
+                                .parse()
+                                .getAsJsonObject()
+                                .get("v")
+                                .getAsString())
+                        .as(block)
+                        .isEqualTo(value));
     }
-
 }

@@ -1,23 +1,25 @@
 package io.revtree.internal.proto.json;
 
-import java.util.regex.Pattern;
 import com.google.gson.JsonElement;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.Set;
 import com.google.gson.JsonPrimitive;
-import java.util.EnumSet;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+
 /** Tells the texts that a field for numbers would change, such as a postal code or a version. */
 public final class NumberTexts {
     private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0\\d[\\d.,]*+");
     private static final Pattern FINAL_ZERO = Pattern.compile("\\d++\\.\\d+0");
-private static final Set<JavaType> NUMBERS = EnumSet.range(JavaType.INT, JavaType.DOUBLE);
+    private static final Set<JavaType> NUMBERS = EnumSet.range(JavaType.INT, JavaType.DOUBLE);
 
     private NumberTexts() {}
 
     /** Returns whether a text is like 01234. */
     public static boolean hasLeadingZero(String text) {
-        return (text.startsWith("0") || text.startsWith("0", 1)) && LEADING_ZERO.matcher(text).matches();
+        return (text.startsWith("0") || text.startsWith("0", 1))
+                && LEADING_ZERO.matcher(text).matches();
     }
 
     /** Returns whether a text is like 1.10. */
@@ -32,7 +34,8 @@ private static final Set<JavaType> NUMBERS = EnumSet.range(JavaType.INT, JavaTyp
                 && NUMBERS.contains(field.getJavaType())
                 && (hasLeadingZero(text.getAsString()) || hasFinalZero(text.getAsString()))
                 && FileForm.hasPlainSpelling(field.getFile())) {
-            throw new UnfitJsonException(json,
+            throw new UnfitJsonException(
+                    json,
                     "would lose a zero in a number; write a plain number, or widen the field, for which infer --extend prints a schema");
         }
     }
