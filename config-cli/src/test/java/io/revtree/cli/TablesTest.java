@@ -98,9 +98,10 @@ class TablesTest {
 
         assertThat(load("name,vlan,role,mtu,Labels.Site,BGP.ASN\na,5,,null,null,65001\nc,3\n")
                         .err())
-                .isEqualTo(
-                        "revtree: stdin:2:5: Labels.Site gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does\n"
-                                + "revtree: 2 rows: 1 node added, 2 values overwritten, 2 newly set\n");
+                .isEqualTo("""
+                revtree: stdin:2:5: Labels.Site gets the text "null"; a table cannot empty a text, but set PATH FIELD= does
+                revtree: 2 rows: 1 node added, 2 values overwritten, 2 newly set
+                """);
 
         assertThat(JsonParser.parseString(revtree.run("export").out())).isEqualTo(JsonParser.parseString("""
                 {devs: [{name: a, vlan: 5, role: LEAF, bgp: {asn: 65001}, labels: {rack: r1, Site: 'null'}, ports: [{no: 1}]},

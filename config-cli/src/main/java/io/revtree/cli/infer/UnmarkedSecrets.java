@@ -9,6 +9,8 @@ import io.revtree.cli.draft.InferredNames;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,9 +23,13 @@ import org.jspecify.annotations.Nullable;
 /** The search of an import for likely secrets that the schema does not mark. It judges each name once, however many nodes have it. */
 public final class UnmarkedSecrets {
     private static final int PLACES_SHOWN_MAX = 5;
+    private static final int TEXTS_KEPT_MAX = 100;
 
     private final Schema schema;
     private final Map<Descriptor, DataShape> shapes = new LinkedHashMap<>();
+
+    /** Some texts of each place. Most places repeat a few values, which are judged once. */
+    private final IdentityHashMap<DataShape, Set<String>> judged = new IdentityHashMap<>();
 
     private UnmarkedSecrets(Schema schema) {
         this.schema = schema;
@@ -72,16 +78,22 @@ public final class UnmarkedSecrets {
             DataShape elements = Objects.requireNonNullElseGet(shape.elements, DataShape::new);
             shape.elements = elements;
             list.forEach(element -> add(element, elements));
-        } else if (value instanceof String text && !text.isEmpty()) {
+        } else if (value instanceof String text && !text.isEmpty() && isNew(text, shape)) {
             SecretTexts.collect(text, shape.traits);
         }
+    }
+
+    private boolean isNew(String text, DataShape shape) {
+        Set<String> known = judged.computeIfAbsent(shape, unused -> new HashSet<>());
+        return known.size() >= TEXTS_KEPT_MAX || known.add(text);
     }
 
     private void addMessage(Message message, DataShape shape) {
         boolean hasNames = JsonCodec.hasFieldsAsMembers(message.getDescriptorForType());
         Map<String, Object> members = new LinkedHashMap<>();
         message.getAllFields().forEach((field, value) -> {
-            if (schema.isSecret(field)) {
+            if (!(value instanceof String || value instanceof Message || value instanceof List)
+                    || schema.isSecret(field)) {
                 return;
             }
             if (field.isMapField()) {
