@@ -31,7 +31,7 @@ class DirectoryImportTest {
         revtree.file("in/onu%2F3.json", "{\"id\": \"onu/3\"}");
         revtree.file("in/.hidden.yaml", "{");
         String before = revtree.run("export").out();
-        revtree.run("import", directory, "/devices").commit();
+        revtree.run("import", directory, "/devices").removesNodes();
 
         assertThat(revtree.run("export", "--at", "main~1").out()).isEqualTo(before);
         revtree.run("export", "/devices/olt-1", "--format", "yaml").prints("id: olt-1", "vlan: 6");

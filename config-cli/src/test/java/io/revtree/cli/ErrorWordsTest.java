@@ -121,7 +121,7 @@ class ErrorWordsTest {
         String devices = IntStream.range(0, 2_001)
                 .mapToObj(i -> "{\"id\": \"olt-" + i + "\"}")
                 .collect(Collectors.joining(",", "{\"devices\": [", "]}"));
-        revtree.run("import", revtree.file("many.json", devices).toString()).succeeds();
+        revtree.run("import", revtree.file("many.json", devices).toString()).removesNodes();
 
         revtree.run("get", "/devices/otl-1").fails(1, "there is no such node\n");
     }

@@ -228,7 +228,7 @@ class WritingTest {
     @Test
     void importAtAPathReplacesOrAddsOneNode() {
         revtree.runWith("{\"id\": \"olt-1\", \"vlan\": 1}", "import", "-", "--at-path", "/devices/olt-1")
-                .commit();
+                .removesNodes();
         revtree.runWith("{\"id\": \"brand new\"}", "import", "-", "--at-path", "/devices/brand new")
                 .commit();
         revtree.run("ls", "/devices").prints("brand new", "olt-1", "onu%2F2");

@@ -101,7 +101,7 @@ class CompletionTest {
             devices.append(i == 0 ? "" : ",").append("{\"id\": \"device-%d\"}".formatted(i));
         }
         revtree.run("import", revtree.file("large.json", devices + "]}").toString())
-                .succeeds();
+                .removesNodes();
         assertThat(complete("get", "/devices/d")).hasSize(10).startsWith("/devices/device-0", "/devices/device-1");
         assertThat(complete("get", "/devices/device-10")).hasSize(12);
     }
@@ -111,7 +111,7 @@ class CompletionTest {
         String devices = IntStream.rangeClosed(0, 10_000)
                 .mapToObj(i -> "{\"id\": \"d" + i + "\"}")
                 .collect(Collectors.joining(",", "{\"devices\": [{\"id\": \"a/b\"},", "]}"));
-        revtree.run("import", revtree.file("large.json", devices).toString()).succeeds();
+        revtree.run("import", revtree.file("large.json", devices).toString()).removesNodes();
         assertThat(complete("get", "/devices/d")).isEmpty();
         assertThat(complete("get", "/devices/d999")).hasSize(11);
         assertThat(complete("get", "/devices/a%2")).startsWith("/devices/a%2Fb");
