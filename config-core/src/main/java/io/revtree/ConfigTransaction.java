@@ -19,8 +19,10 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.RestoreEdit;
+import io.revtree.internal.commit.write.CarriedUpgrade;
 import io.revtree.internal.commit.write.TransactionConditions;
 import io.revtree.internal.commit.write.TransactionMoves;
+import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.node.FieldFilter;
@@ -109,6 +111,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     private final EditSummary summary = new EditSummary();
 
+    /** The newer schema that is committed with the edits; null for none. */
+    private @Nullable CarriedUpgrade upgrade;
+
     /**
      * The commit that a transaction began on, and its tree.
      *
@@ -186,9 +191,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 ? new Worktree(
                         branch.hooks(),
                         id,
-                        () -> rehearsal != null
-                                ? rehearsal
-                                : repository.sealer(base().commit().schema(), sealing),
+                        () -> rehearsal != null ? rehearsal : repository.sealer(schemaOn(base().commit()), sealing),
                         base.tree())
                 : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
         this.joined = outer != null;
@@ -461,12 +464,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
         repository.checkOpen();
         BranchHead head = branch.refresh();
+        Tree newest = treeOf(head);
         checkSameEra(began, head);
         Tree edited = edited().hash();
         List<Conflict> conflicts = new ArrayList<>();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             conflicts.addAll(changedConditions(head.tree(), head.commit(), began, edited));
-            return merger(head).of(began.tree(), head.tree(), edited);
+            return merger(head).of(began.tree(), newest, edited);
         });
         conflicts.addAll(merged.conflicts());
         Tree next = merged.tree().hash();
@@ -475,8 +479,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
         if (conflicts.isEmpty()) {
             try {
-                return HookedAttempt.preview(
-                        branch, info(), head, new BranchUpdate.Change(next), began.seenUntil(edited));
+                return HookedAttempt.preview(branch, info(), head, updateTo(next), began.seenUntil(edited));
             } catch (RejectedChangeException veto) {
                 if (repository.checks().holdFor(head.commit().schema())) {
                     throw veto;
@@ -485,7 +488,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             }
         }
         return new ConfigPreview(
-                repository.previewed(head.commit().schema(), head.tree(), next),
+                repository.previewed(schemaOn(head.commit()), newest, next),
                 ThreeWayMerge.inPathOrder(conflicts, edited));
     }
 
@@ -575,7 +578,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             @Override
             public BranchUpdate onto(BranchHead head) {
                 try {
-                    return new BranchUpdate.Change(repository.reading(began.commit(), () -> merged(head, began, made)));
+                    return updateTo(repository.reading(began.commit(), () -> merged(head, began, made)));
                 } catch (MergeConflictException conflict) {
                     Tree repeated = isQuick && repetition != null ? repetition.apply(head) : null;
                     if (repeated == null) {
@@ -597,7 +600,31 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                         landed.base().commit().schema(),
                         landed.next().tree(),
                         landed.next().commit().schema()));
+        if (upgrade != null) {
+            upgrade.landed(outcome);
+        }
         return outcome;
+    }
+
+    /** See {@link Bridge#beginUpgrade}. No edit may come before it. */
+    ConfigTransaction upgrading(TreeSchema newer, Runnable landed) {
+        Base began = base();
+        upgrade = new CarriedUpgrade(repository, branch, began.commit(), newer, landed);
+        base = new Base(began.commit(), upgrade.typed(began.tree()));
+        worktree.rebase(base.tree());
+        return this;
+    }
+
+    private BlobId schemaOn(CommitObject parent) {
+        return upgrade == null ? parent.schema() : upgrade.schema();
+    }
+
+    private Tree treeOf(BranchHead head) {
+        return upgrade == null ? head.tree() : upgrade.treeOf(head);
+    }
+
+    private BranchUpdate updateTo(Tree next) {
+        return upgrade == null ? new BranchUpdate.Change(next) : upgrade.with(next);
     }
 
     private CommitInfo info() {
@@ -662,13 +689,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     private SecretMerge merger(BranchHead head) {
         return repository.merger(
-                head.commit().schema(), sealing.keys(), branch.head().commit());
+                schemaOn(head.commit()), sealing.keys(), branch.head().commit());
     }
 
     private Tree merged(BranchHead head, Base began, Tree made) {
         checkSameEra(began, head);
         List<Conflict> changedConditions = changedConditions(head.tree(), head.commit(), began, made);
-        ThreeWayMerge.Merged merged = merger(head).of(began.tree(), head.tree(), made);
+        ThreeWayMerge.Merged merged = merger(head).of(began.tree(), treeOf(head), made);
         if (changedConditions.isEmpty()) {
             Tree next = merged.orThrow().hash();
             changedConditions.addAll(moves.conflicts(began.tree(), head.tree(), next));

@@ -38,6 +38,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public ConfigTransaction beginUpgrade(ConfigBranch branch, String base, Schema newer) {
+        return branch.beginUpgrade(base, newer.tree());
+    }
+
+    @Override
     public PreparedCommit prepareRefreshed(ConfigBranch branch, Consumer<ConfigTransaction> edits) {
         return branch.prepareRefreshed(edits);
     }

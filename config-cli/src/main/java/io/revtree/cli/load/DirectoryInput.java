@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -7,12 +8,14 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
-import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.infer.ExtendedSchema;
+import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
@@ -20,7 +23,6 @@ import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.folder.DocumentFiles.ChildFile;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Write;
-import io.revtree.service.request.WriteOptions;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.Text;
@@ -44,30 +46,39 @@ final class DirectoryInput implements ImportInput {
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
 
+    private boolean lacksFields;
+
     DirectoryInput(Path directory, Terminal terminal) {
         this.directory = directory;
         this.terminal = terminal;
     }
 
     @Override
-    public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
+    public ExtendedSchema schema(SchemaExtender extender, String path) {
+        return extender.directory(directory, path);
+    }
 
-        TypedPath place = tree.head().place(path);
-        Schema schema = tree.head().schema();
+    @Override
+    public Outcome put(String path, ImportTarget tree) {
+        maps.clear();
+
+        TypedPath place = tree.state().place(path);
+        Schema schema = tree.state().schema();
         PathDeclaration declared = PathDeclaration.of(schema, place.path());
         if (!place.isContainer() || declared.keyFields().isEmpty()) {
             throw notKeyed(place, declared);
         }
         List<Path> files = files();
-        if (files.size() > tree.head().editsMax()) {
+        if (files.size() > tree.state().editsMax()) {
             throw Write.tooManyEdits(files.size());
         }
         List<Edit> edits = new ArrayList<>();
         DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
-        reader.readChildren(files, file -> {
+        reader.readChildren(files, written -> {
+            ChildFile file = written.asNode(place.type());
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
-            Message node = tree.service().codec().readWhole(text, place.type());
+            Message node = read(text, place.type(), tree.codec());
             if (!declared.keyOf(node, 0, path).equals(key)) {
                 throw new InvalidJsonException(
                         text.positionOf("$." + declared.keyFields().get(0)),
@@ -82,8 +93,8 @@ final class DirectoryInput implements ImportInput {
             }
             edits.add(new Edit.Put(child.toString(), node, true));
         });
-        reader.refuseErrors(directory.toString(), "nothing was committed");
-        return tree.head().write(new Write.Edits(edits, List.of(), base), options);
+        reader.refuseErrors(directory.toString(), "nothing was committed" + (lacksFields ? "; " + EXTEND_ADVICE : ""));
+        return tree.write(edits);
     }
 
     @Override
@@ -98,6 +109,15 @@ final class DirectoryInput implements ImportInput {
             return null;
         } catch (InvalidPathException e) {
             return null; // a program's check can name anything
+        }
+    }
+
+    private Message read(JsonSource text, Descriptor type, JsonCodec codec) {
+        try {
+            return codec.readWhole(text, type);
+        } catch (InvalidJsonException e) {
+            lacksFields |= e.lacksField();
+            throw e;
         }
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.revtree.internal.workflow.call.AgentStatement;
@@ -394,7 +393,7 @@ class AgentLoopTest {
         try (WantedFile other = new WantedFile(out(), DurableFiles.PRIVATE, log::add)) {
             call(() -> 0);
             other.backUp(calls.remove());
-            other.write(new JsonPrimitive(7));
+            other.write(JsonParser.parseString("{wanted: 7}").getAsJsonObject());
             assertThatThrownBy(this::run).hasMessageContaining("another agent");
         }
         assertThat(out()).hasContent("7");

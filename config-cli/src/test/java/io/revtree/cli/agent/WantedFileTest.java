@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -127,7 +126,8 @@ class WantedFileTest {
         try (WantedFile file = new WantedFile(name, DurableFiles.PRIVATE, log::add)) {
             file.backUp(new JsonObject());
             Files.createDirectory(name); // refuses it as a mount does, which would need privileges
-            assertThatThrownBy(() -> file.write(new JsonPrimitive(1)))
+            assertThatThrownBy(() ->
+                            file.write(JsonParser.parseString("{\"wanted\": 1}").getAsJsonObject()))
                     .hasMessageContaining("mount the folder instead of the file");
         }
 

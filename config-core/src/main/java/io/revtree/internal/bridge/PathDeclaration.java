@@ -10,6 +10,7 @@ import io.revtree.Schema;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.node.ResolvedPath;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +41,12 @@ public final class PathDeclaration {
             at = Objects.requireNonNull(at.child(segments.get(i)));
         }
         return at;
+    }
+
+    /** Returns a path as a schema spells it, or throws {@link io.revtree.NodeNotFoundException} if that has no such place. */
+    public static ConfigPath canonicalPath(Schema schema, String path) {
+        return ResolvedPath.of(Bridge.CORE.compiled(schema).root(), ConfigPath.parse(path))
+                .spelled();
     }
 
     /** Returns whether a canonical path leads through a container without keys, so that it can come to name another node. */

@@ -5,7 +5,7 @@ import io.revtree.FieldPath;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.http.HttpFault;
-import io.revtree.service.TreeState;
+import io.revtree.service.NodeLookup;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Edit;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class JsonEdits {
 
     private final JsonCodec codec;
-    private final TreeState head;
+    private final NodeLookup head;
 
     /** @param head the state that is edited, whose schema gives the values their types */
-    JsonEdits(JsonCodec codec, TreeState head) {
+    JsonEdits(JsonCodec codec, NodeLookup head) {
         this.codec = codec;
         this.head = head;
     }

@@ -10,11 +10,14 @@ import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
 import io.revtree.server.http.ValueForm;
 import io.revtree.service.SchemaOutcome;
+import io.revtree.service.TreeState;
+import io.revtree.service.UpgradedState;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.SchemaWrite.FieldMove;
 import io.revtree.service.request.SchemaWrite.MigrationSteps;
 import io.revtree.service.request.SchemaWrite.ValueMapping;
+import io.revtree.service.request.Write;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +29,8 @@ final class SchemaWriteResource {
     private SchemaWriteResource() {}
 
     static Reply reply(HttpCall call) {
-        JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
-        body.refuseOthers("files", "root", "replaces_key", "migration", "message", "decisions");
+        JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", Write.EDITS_MAX));
+        body.refuseOthers("files", "root", "replaces_key", "migration", "edits", "base", "message", "decisions");
         Preconditions.refuse(call, "give expect, the change_id of a dry run");
         return new WriteCall(call).deciding(body).answer((head, options) -> {
             JsonPart files = body.member("files");
@@ -40,8 +43,23 @@ final class SchemaWriteResource {
                     root == null ? null : root.text(),
                     replacesKey != null && isTrue(replacesKey),
                     migration == null ? null : steps(migration));
-            return answer(call, head.changeSchema(write, options, nodes -> {}));
+            return answer(call, head.changeSchema(withEdits(write, body, head), options, nodes -> {}));
         });
+    }
+
+    private static SchemaWrite withEdits(SchemaWrite write, JsonPart body, TreeState head) {
+        if (body.member("edits") == null && body.member("base") == null) {
+            return write;
+        }
+        UpgradedState upgraded = UpgradedState.of(head, write.schema());
+        JsonPart list = body.required("edits");
+        Write edits = list.items().isEmpty()
+                ? new Write.Edits(List.of(), List.of(), body.required("base").text())
+                : new JsonEdits(UpgradedState.codecOf(upgraded.schema()), upgraded).read(body);
+        if (!(edits instanceof Write.Edits single)) {
+            throw list.refusal("edits that go with a schema take no pattern and no where; name each node");
+        }
+        return new SchemaWrite(write.schema(), write.migration(), single);
     }
 
     private static Reply answer(HttpCall call, SchemaOutcome changed) {

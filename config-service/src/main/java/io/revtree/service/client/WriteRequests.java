@@ -8,6 +8,7 @@ import io.revtree.folder.Folder;
 import io.revtree.internal.bridge.SentSchemas;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.UpgradedState;
 import io.revtree.service.json.FolderJson;
 import io.revtree.service.json.TreeJson;
 import io.revtree.service.operation.WriteParameters;
@@ -68,6 +69,9 @@ record WriteRequests(JsonCodec codec) {
                     out.name("replaces_key").value(SentSchemas.replacesKey(write.schema()));
                     if (write.migration() != null) {
                         TreeJson.PLAIN.member(out, "migration", write.migration());
+                    }
+                    if (write.edits() != null) {
+                        new WriteRequests(UpgradedState.codecOf(write.schema())).edits(out, write.edits());
                     }
                 }));
     }
@@ -131,12 +135,14 @@ record WriteRequests(JsonCodec codec) {
             throw Write.tooManyEdits(edits.edits().size());
         }
         out.name("base").value(edits.base());
-        out.name("require").beginArray();
-        for (Condition condition : edits.conditions()) {
-            condition(out.beginObject(), condition);
-            out.endObject();
+        if (!edits.conditions().isEmpty()) {
+            out.name("require").beginArray();
+            for (Condition condition : edits.conditions()) {
+                condition(out.beginObject(), condition);
+                out.endObject();
+            }
+            out.endArray();
         }
-        out.endArray();
         out.name("edits").beginArray();
         for (Edit edit : edits.edits()) {
             edit(out.beginObject().name("path").value(edit.path()), edit);

@@ -5,6 +5,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
 import io.revtree.Migration;
 import io.revtree.PreparedCommit;
 import io.revtree.PreparedMigration;
@@ -23,6 +24,7 @@ import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.SchemaWrite.FieldMove;
 import io.revtree.service.request.SchemaWrite.MigrationSteps;
 import io.revtree.service.request.SchemaWrite.ValueMapping;
+import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -36,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One upgrade of a schema or one migration. A proposal runs it twice: as a preview on its target, and on its own branch. Not thread-safe.
+ * One upgrade of a schema, perhaps with edits, or one migration. A proposal runs it twice: as a preview on its target, and on its own branch. Not thread-safe.
  */
 final class SchemaCommit {
 
@@ -80,7 +82,15 @@ final class SchemaCommit {
         if (steps == null) {
             result = stored.upgradedTo(write.schema());
             String message = Objects.requireNonNullElse(options.message(), "schema");
-            return end.apply(Bridge.CORE.prepareUpgrade(target, write.schema(), message), options);
+            Write.Edits edits = write.edits();
+            if (edits == null) {
+                return end.apply(Bridge.CORE.prepareUpgrade(target, write.schema(), message), options);
+            }
+            try (ConfigTransaction transaction =
+                    Bridge.CORE.beginUpgrade(target, Objects.requireNonNull(edits.base()), write.schema())) {
+                EditRun.ofUpgrade(edits, target.refresh(), result).accept(transaction);
+                return end.apply(transaction, options);
+            }
         }
         PreparedMigration prepared = target.prepareMigration(migration(steps), progress);
         result = prepared.schema();

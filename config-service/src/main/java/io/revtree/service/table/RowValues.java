@@ -9,8 +9,10 @@ import io.revtree.service.value.MaskedValues;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.OneofMembers;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -26,6 +28,7 @@ final class RowValues {
     private final Set<FieldDescriptor> repeated = new LinkedHashSet<>();
     private final Set<FieldDescriptor> changed = new LinkedHashSet<>();
     private final OneofMembers oneofs = new OneofMembers();
+    private final Map<TableColumn, String> doubts = new LinkedHashMap<>();
     private int filled;
     private int overwritten;
 
@@ -66,6 +69,10 @@ final class RowValues {
             set(node, plain, value);
         }
         changed.addAll(outermost);
+        String doubt = place.isSecret() ? null : Cells.doubt(cell, value);
+        if (doubt != null) {
+            doubts.put(column, doubt);
+        }
         if (place.value() == null) {
             filled++;
         } else {
@@ -94,6 +101,11 @@ final class RowValues {
 
     Message node() {
         return node.buildPartial();
+    }
+
+    /** Returns the warnings about the cells that have changed a value. */
+    Map<TableColumn, String> doubts() {
+        return doubts;
     }
 
     /** Returns the number of unset places that have got a value. */

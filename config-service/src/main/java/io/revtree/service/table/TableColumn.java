@@ -6,6 +6,7 @@ import com.google.protobuf.DynamicMessage;
 import io.revtree.FieldPath;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.FieldValues;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,6 +71,21 @@ record TableColumn(int index, String heading, FieldPath field, boolean hasCommas
         ValueFilter unusedFilter = new ValueFilter(List.of(condition), List.of(type), schema, empty.codec());
         NestedValue unused = NodeValues.checked(() -> empty.refusingChildren(parsed.path()));
         return parsed.path();
+    }
+
+    /** Returns the heading for a path of fields: their JSON names under {@code revtree.plain_spelling}, if an import reads these back. */
+    static String headingOf(String path, Descriptor type) {
+        StringJoiner heading = new StringJoiner(".");
+        Descriptor owner = type;
+        for (String name : path.split("\\.", -1)) {
+            FieldDescriptor field = owner.findFieldByName(name);
+            heading.add(
+                    field.toProto().hasJsonName() && FileForm.hasPlainSpelling(field.getFile())
+                            ? field.getJsonName()
+                            : name);
+            owner = FieldValues.hasFields(field) ? field.getMessageType() : owner;
+        }
+        return withProtoNames(heading.toString(), type).equals(path) ? heading.toString() : path;
     }
 
     /** Spells the fields with which a heading begins as the schema does. The keys of maps stay as they are. */

@@ -11,6 +11,7 @@ import io.revtree.examples.access.Network;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -211,5 +212,37 @@ class YamlFormsTest {
                 List.of("1" + ":11".repeat(100_000) + "x", "1" + "_".repeat(300_000) + "x", "QUJD".repeat(1 << 20))) {
             assertThat(read("a: " + text, FREE)).hasSize(text.length() + "{'a':''}".length());
         }
+    }
+
+    @Test
+    void aBlockAtTheEndOfATextGainsNoLineBreak() {
+        Map.of(
+                        "|\n  😀",
+                        "😀",
+                        ">\n  a\n  b",
+                        "a b",
+                        "|+\n  a",
+                        "a",
+                        "|-\n  a",
+                        "a",
+                        "|\n  a\n",
+                        "a\n",
+                        "|\n  a\n  ",
+                        "a\n",
+                        "|\n  a\n# end",
+                        "a\n",
+                        "|\n  a  ",
+                        "a  ",
+                        "|\n  a\n   ",
+                        "a\n ",
+                        "|+\n  a\n\n ",
+                        "a\n\n")
+                .forEach((block, value) -> assertThat(new YamlText("v: " + block)
+                                .parse()
+                                .getAsJsonObject()
+                                .get("v")
+                                .getAsString())
+                        .as(block)
+                        .isEqualTo(value));
     }
 }

@@ -106,6 +106,7 @@ public final class MigrateCommand extends ServiceCommand {
             Schema newer = change.compile(stored, files, root, terminal(), doubt -> {
                 throw new CommandFault(doubt);
             });
+            AccidentalRenames.refuse(stored, newer, files, steps);
             if (stored.sealingKey() == null) {
                 change.secrets.checkKeyOf(newer);
             }

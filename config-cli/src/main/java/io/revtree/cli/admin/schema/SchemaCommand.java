@@ -244,6 +244,7 @@ public final class SchemaCommand extends ServiceCommand {
     private void upgrade(Output out) {
         Schema stored = stored();
         Schema newer = change.compile(stored, files, null, terminal(), this::note);
+        AccidentalRenames.refuse(stored, newer, files, null);
         Schema result = stored.upgradedTo(newer);
         change.secrets.checkKeyOf(result);
         SecretNotes sealing = new SecretNotes(stored, result);

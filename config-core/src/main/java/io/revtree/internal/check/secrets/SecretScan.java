@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.Value;
 import com.google.protobuf.WireFormat;
 import io.revtree.CorruptObjectException;
 import io.revtree.LimitExceededException;
@@ -109,6 +110,11 @@ final class SecretScan {
         if (type.getFullName().equals(ANY)) {
             return any(from, to, path, isSecret, depth);
         }
+        ByteString scalar = isSecret && type.getFullName().equals(FREE_VALUE) ? scalarOfValue(from, to) : null;
+        if (scalar != null) {
+            ByteString changed = changed(Kind.FREE, scalar, path.field(Value.STRING_VALUE_FIELD_NUMBER, null));
+            return changed == null ? null : SecretScalars.encoded(changed);
+        }
         Map<Integer, Integer> counts = new HashMap<>(0);
         return fields(from, to, path, isSecret, cursor -> {
             FieldDescriptor field = type.findFieldByNumber(cursor.number());
@@ -135,6 +141,22 @@ final class SecretScan {
         });
     }
 
+    /** Returns the content of a Value if it is sealed as one secret; else null. */
+    private @Nullable ByteString scalarOfValue(int from, int to) {
+        WireCursor cursor = new WireCursor(own, from, to);
+        try {
+            if (cursor.next()
+                    && cursor.number() == Value.STRING_VALUE_FIELD_NUMBER
+                    && cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED
+                    && cursor.end() == to) {
+                return UnsafeByteOperations.unsafeWrap(own, cursor.from(), to - cursor.from());
+            }
+        } catch (CorruptObjectException e) {
+            // fields() meets the same damage
+        }
+        return secrets.sealsScalars() ? SecretScalars.of(own, from, to) : null;
+    }
+
     private static boolean holdsBytes(FieldDescriptor field, WireCursor cursor) {
         return switch (field.getType()) {
             case STRING, BYTES, MESSAGE -> cursor.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED;
@@ -153,13 +175,17 @@ final class SecretScan {
     }
 
     private byte @Nullable [] secret(Kind kind, int from, int to, SecretPath path) {
-        if (from == to || unquoted != null) {
+        ByteString changed = changed(kind, UnsafeByteOperations.unsafeWrap(own, from, to - from), path);
+        return changed == null ? null : changed.toByteArray();
+    }
+
+    private @Nullable ByteString changed(Kind kind, ByteString bytes, SecretPath path) {
+        if (bytes.isEmpty() || unquoted != null) {
             return null;
         }
-        ByteString bytes = UnsafeByteOperations.unsafeWrap(own, from, to - from);
         ByteString changed =
                 change.apply(new SecretValue(place, path.fieldPath(), counted(path.context(place)), kind, bytes));
-        return changed.equals(bytes) ? null : changed.toByteArray();
+        return changed.equals(bytes) ? null : changed;
     }
 
     private ByteString counted(ByteString context) {

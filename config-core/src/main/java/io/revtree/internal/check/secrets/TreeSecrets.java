@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Keyring;
 import io.revtree.SecretException;
+import io.revtree.internal.proto.json.FreeJson;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
@@ -48,6 +49,7 @@ public final class TreeSecrets {
     private final MarkedFields marked;
     private final Map<String, Descriptor> packedTypes = new HashMap<>();
     private final NodeWalk walk;
+    private final boolean sealsScalars;
     private final @Nullable String keyId;
     private volatile SecretCipher.@Nullable Encrypter encrypter;
 
@@ -57,6 +59,7 @@ public final class TreeSecrets {
         this.schema = schema;
         this.context = context;
         this.rules = rules;
+        this.sealsScalars = schema.root().descriptor().getFields().stream().anyMatch(FreeJson::hasPlainSpelling);
         this.marked = new MarkedFields(schema.root(), schema.secretFields());
         this.walk = new NodeWalk(context.rootType(), marked::canBeIn);
         schema.root()
@@ -79,6 +82,11 @@ public final class TreeSecrets {
     /** Returns the id of the key; null if the schema has none. */
     public @Nullable String keyId() {
         return keyId;
+    }
+
+    /** Returns whether numbers and bools in free JSON are sealed. Other schemas have them refused, as {@link UnquotedSecrets}. */
+    boolean sealsScalars() {
+        return sealsScalars;
     }
 
     boolean isMarked(FieldDescriptor field) {

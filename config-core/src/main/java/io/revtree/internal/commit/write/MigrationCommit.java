@@ -16,6 +16,7 @@ import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.evolution.SchemaMigration;
+import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.MigrationLog;
 import io.revtree.internal.proto.schema.RemovedField;
@@ -94,6 +95,11 @@ public final class MigrationCommit implements PreparedCommit {
     public List<String> warnings() {
         Conversion next = planned(newestHead());
         List<String> warnings = new ArrayList<>(next.decision.warnings());
+        if (!next.marked().isEmpty()) {
+            warnings.add(
+                    "history, tags and backups keep any plain values of " + SchemaProblems.firstOf(next.marked())
+                            + "; change the secrets among them where they are used, and see docs/operations/removing-secrets.md");
+        }
         List<String> moved = next.plan.olderNames().entrySet().stream()
                 .filter(freed -> freed.getKey().isMoved())
                 .map(Map.Entry::getValue)
@@ -134,7 +140,7 @@ public final class MigrationCommit implements PreparedCommit {
         BranchHead head = newestHead();
         Conversion done = converted(head);
         return HookedAttempt.preview(
-                writer.branch(), writer.infos().apply(done.message()), head, done.update(head), null);
+                writer.branch(), done.writer().infos().apply(done.message()), head, done.update(head), null);
     }
 
     @Override
@@ -142,8 +148,8 @@ public final class MigrationCommit implements PreparedCommit {
         BranchHead newest = newestHead();
         Conversion ahead = converted(newest);
         BranchUpdate unused = ahead.update(newest); // refuses while nobody waits
-        CommitOutcome outcome = writer.commit(
-                        ahead.message(), head -> converted(head).update(head))
+        CommitOutcome outcome = ahead.writer()
+                .commit(ahead.message(), head -> converted(head).update(head))
                 .outcome();
         last = null;
         if (!ahead.schema.equals(ahead.older)) {
@@ -265,6 +271,17 @@ public final class MigrationCommit implements PreparedCommit {
                     && !paths.contains(effect.place().toString())) {
                 paths.add(effect.place().toString());
             }
+        }
+
+        /** Returns the full names of the stored fields that become secrets. */
+        List<String> marked() {
+            return SecretComparison.changes(repository.schemas().read(older), plan.result())
+                    .marked();
+        }
+
+        /** New marks without a step are an ordinary upgrade. */
+        BranchWriter writer() {
+            return plan.steps().described().isEmpty() && !marked().isEmpty() ? writer.upgrading() : writer;
         }
 
         String message() {

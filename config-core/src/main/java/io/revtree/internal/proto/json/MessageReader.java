@@ -251,6 +251,9 @@ final class MessageReader {
 
     private Object value(FieldDescriptor field, JsonElement json, Message.Builder owner) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+            if (whole) {
+                NumberTexts.refuseLoss(field, json);
+            }
             return isNull(field, json) ? field.getEnumType().findValueByNumber(0) : Scalars.value(field, json);
         }
         Message.Builder within = owner.newBuilderForField(field);
@@ -284,7 +287,7 @@ final class MessageReader {
     /** Returns the content that the fields alone would give if the Any was written as JSON. */
     private @Nullable ByteString writtenContent(Any any) {
         TextOutput output = new TextOutput(false);
-        new MessageWriter(types, output, false).write(any);
+        new MessageWriter(types, output, JsonForm.STANDARD).write(any);
         JsonText written = new JsonText(output.toString());
         JsonObject fields = written.parse().getAsJsonObject();
         return fields.size() == 2 ? null : new MessageReader(types, written, false).content(any.getTypeUrl(), fields);

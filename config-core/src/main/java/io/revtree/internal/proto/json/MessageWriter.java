@@ -1,5 +1,6 @@
 package io.revtree.internal.proto.json;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -14,9 +15,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Writes a message as JSON that reads back equal. Not thread-safe. */
+/** Writes a message as JSON in a {@link JsonForm}. Not thread-safe. */
 final class MessageWriter {
 
     /** The member with the encoded fields that have no name in the schema: unknown fields and extensions. */
@@ -24,20 +27,55 @@ final class MessageWriter {
 
     private final JsonTypes types;
     private final JsonSink out;
-    private final boolean whole;
+    private final JsonForm form;
+
+    /** The levels of children that the present message was read with; negative for all. */
+    private int levels;
 
     /** The number of messages from the outermost Any to here; 0 outside of an Any. */
     private int depth;
 
-    /**
-     * Creates a writer for one message.
-     *
-     * @param whole whether to write null for a required field that is unset, and to obey {@code revtree.plain_spelling}, outside of an Any
-     */
-    MessageWriter(JsonTypes types, JsonSink out, boolean whole) {
+    /** Creates a writer for one message. */
+    MessageWriter(JsonTypes types, JsonSink out, JsonForm form) {
         this.types = types;
         this.out = out;
-        this.whole = whole;
+        this.form = form;
+        this.levels = form.levels();
+    }
+
+    void writeOutermost(Message message) {
+        Descriptor type = message.getDescriptorForType();
+        if (!form.isFile() || !JsonTypes.isObject(type)) {
+            write(message);
+            return;
+        }
+        FieldDescriptor content = FileForm.content(type);
+        Map<FieldDescriptor, Object> fields = new LinkedHashMap<>(fields(message));
+        fields.keySet().removeIf(field -> FileForm.isName(field) || field.equals(content));
+        out.beginObject();
+        writeFields(message, fields);
+        if (content != null) {
+            levels = -1;
+            writeWithoutName(content, message.getField(content));
+        }
+        out.endObject();
+    }
+
+    /** Writes the entries of a map or a Struct into the open object. */
+    private void writeWithoutName(FieldDescriptor field, Object value) {
+        if (value instanceof List<?> items) {
+            writeMembers(field, entries(field, items, unknown -> {}));
+            return;
+        }
+        plainJson((Message) value).getAsJsonObject().asMap().forEach((name, member) -> {
+            out.name(name);
+            out.value(member);
+        });
+    }
+
+    private static JsonElement plainJson(Message known) {
+        return PlainNumbers.of(Objects.requireNonNull(WellKnownType.of(known.getDescriptorForType()))
+                .json(known));
     }
 
     void write(Message message) {
@@ -45,7 +83,7 @@ final class MessageWriter {
         depth += outer > 0 ? 1 : 0;
         if (JsonTypes.isObject(message.getDescriptorForType())) {
             out.beginObject();
-            writeFields(message);
+            writeFields(message, fields(message));
             out.endObject();
         } else {
             writeOwnForm(message);
@@ -68,7 +106,7 @@ final class MessageWriter {
         Descriptor type = message.getDescriptorForType();
         WellKnownType<?> known = WellKnownType.of(type);
         if (known != null) {
-            out.value(known.json(message));
+            out.value(form.isNative() ? plainJson(message) : known.json(message));
         } else if (!isEmpty(message.getUnknownFields())) {
             out.value(OpaqueForm.of(message));
         } else if (JsonTypes.isAny(type)) {
@@ -78,7 +116,7 @@ final class MessageWriter {
                     .build());
         } else {
             FieldDescriptor wrapped = type.findFieldByName("value");
-            out.value(Scalars.json(wrapped, message.getField(wrapped)));
+            writeValue(wrapped, message.getField(wrapped));
         }
     }
 
@@ -86,12 +124,37 @@ final class MessageWriter {
         return fields.asMap().isEmpty();
     }
 
-    private void writeFields(Message message) {
+    /** Returns the fields to write, by number. */
+    private Map<FieldDescriptor, Object> fields(Message message) {
+        if (!form.isNative()) {
+            return message.getAllFields();
+        }
+        Map<FieldDescriptor, Object> fields = new TreeMap<>(message.getAllFields());
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            if (field.isRepeated() ? showsEmpty(field) : !field.hasPresence()) {
+                fields.putIfAbsent(field, field.isRepeated() ? List.of() : field.getDefaultValue());
+            }
+        }
+        return fields;
+    }
+
+    private boolean showsEmpty(FieldDescriptor collection) {
+        return form.isNative() && !isPlain(collection) && !(levels == 0 && isChild(collection));
+    }
+
+    private boolean isChild(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                && form.holdsChildren().test(field);
+    }
+
+    private void writeFields(Message message, Map<FieldDescriptor, Object> fields) {
+        int own = levels;
         ByteString unnamed = isEmpty(message.getUnknownFields())
                 ? ByteString.EMPTY
                 : message.getUnknownFields().toByteString();
-        for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
+        for (Map.Entry<FieldDescriptor, Object> entry : fields.entrySet()) {
             FieldDescriptor field = entry.getKey();
+            levels = own > 0 && isChild(field) ? own - 1 : -1;
             if (field.isExtension()) {
                 unnamed = unnamed.concat(encoded(message, field, entry.getValue()));
             } else if (field.isMapField()) {
@@ -101,7 +164,8 @@ final class MessageWriter {
                 writeField(field, entry.getValue());
             }
         }
-        if (whole) {
+        levels = own;
+        if (form.isWhole()) {
             for (FieldDescriptor field : types.required(message.getDescriptorForType())) {
                 if (!message.hasField(field)) {
                     out.name(name(field));
@@ -109,14 +173,18 @@ final class MessageWriter {
                 }
             }
         }
-        if (!unnamed.isEmpty()) {
+        if (!unnamed.isEmpty() && !form.isNative()) {
             out.name(UNKNOWN);
             out.value(Scalars.json(unnamed));
         }
     }
 
     private boolean isPlain(FieldDescriptor field) {
-        return whole && Scalars.hasPlainSpelling(field);
+        return (form.isWhole() || form.isNative()) && FileForm.hasPlainSpelling(field.getFile());
+    }
+
+    private boolean hasPlainNumbers(FieldDescriptor field) {
+        return form.isNative() || isPlain(field);
     }
 
     /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
@@ -141,20 +209,34 @@ final class MessageWriter {
     }
 
     private void writeValue(FieldDescriptor field, Object value) {
-        if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+        if (FreeJson.isTypeOf(field) && isPlain(field)) {
+            out.value(plainJson((Message) value));
+        } else if (value instanceof Message wrapper && keepsFraction(field, wrapper)) {
+            FieldDescriptor wrapped = wrapper.getDescriptorForType().findFieldByName("value");
+            out.value(PlainNumbers.withDecimals(Scalars.json(wrapped, wrapper.getField(wrapped)), 1));
+        } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
-        } else if (value instanceof Long && isPlain(field)) {
+        } else if (value instanceof Long && hasPlainNumbers(field)) {
             out.value(new JsonPrimitive(Scalars.json(field, value).getAsBigInteger()));
+        } else if ((value instanceof Double || value instanceof Float) && hasPlainNumbers(field)) {
+            out.value(PlainNumbers.of(Scalars.json(field, value)));
         } else {
             out.value(Scalars.json(field, value));
         }
+    }
+
+    /** A schema of files has a DoubleValue where they write 60.0, and a double where they write 60. */
+    private boolean keepsFraction(FieldDescriptor field, Message value) {
+        return field.getMessageType().getFullName().equals("google.protobuf.DoubleValue")
+                && isPlain(field)
+                && isEmpty(value.getUnknownFields());
     }
 
     /** Writes a map, and returns the encoded entries whose value is unknown to their enum. */
     private ByteString writeMap(FieldDescriptor map, List<?> entries) {
         List<ByteString> unknown = new ArrayList<>(0);
         Map<String, Object> known = entries(map, entries, unknown::add);
-        if (!known.isEmpty()) {
+        if (!known.isEmpty() || showsEmpty(map)) {
             out.name(name(map));
             writeEntries(map, known);
         }
@@ -178,16 +260,20 @@ final class MessageWriter {
     }
 
     private void writeEntries(FieldDescriptor map, Map<String, Object> entries) {
-        FieldDescriptor value = map.getMessageType().findFieldByName("value");
-        boolean hasIntegerNames =
-                isPlain(map) && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
-        Consumer<String> names = hasIntegerNames ? out::integerName : out::name;
         out.beginObject();
+        writeMembers(map, entries);
+        out.endObject();
+    }
+
+    private void writeMembers(FieldDescriptor map, Map<String, Object> entries) {
+        FieldDescriptor value = map.getMessageType().findFieldByName("value");
+        boolean hasIntegerNames = hasPlainNumbers(map)
+                && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
+        Consumer<String> names = hasIntegerNames ? out::integerName : out::name;
         entries.forEach((name, held) -> {
             names.accept(name);
             writeValue(value, held);
         });
-        out.endObject();
     }
 
     /** Encodes an entry as it was: its value is among the unknown fields, and the message has a default in its place. */
@@ -231,11 +317,12 @@ final class MessageWriter {
                     any.getTypeUrl().equals(OpaqueForm.typeOf(JsonTypes.ANY))
                             ? OpaqueForm.of(any)
                             : OpaqueForm.of(any.getTypeUrl(), any.getValue()));
-        } else if (depth > 0) {
+        } else if (depth > 0 || form.isNative()) {
+            depth = Math.max(depth, 1);
             writeContent(any.getTypeUrl(), content);
         } else {
             TextOutput text = new TextOutput(false);
-            MessageWriter within = new MessageWriter(types, text, false);
+            MessageWriter within = new MessageWriter(types, text, JsonForm.STANDARD);
             within.depth = 1;
             within.writeContent(any.getTypeUrl(), content);
             JsonText written = new JsonText(text.toString());
@@ -252,7 +339,7 @@ final class MessageWriter {
         out.name(OpaqueForm.TYPE);
         out.value(new JsonPrimitive(url));
         if (JsonTypes.isObject(content.getDescriptorForType())) {
-            writeFields(content);
+            writeFields(content, fields(content));
         } else {
             out.name("value");
             write(content);

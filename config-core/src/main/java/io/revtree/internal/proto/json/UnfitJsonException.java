@@ -26,6 +26,7 @@ final class UnfitJsonException extends RuntimeException {
     /** The fields that lead to the value, from the innermost one. */
     private final transient List<FieldDescriptor> fields = new ArrayList<>();
 
+    private boolean lacksField;
     private String place = "";
     private String unquotedPlace = "";
 
@@ -71,6 +72,16 @@ final class UnfitJsonException extends RuntimeException {
         output.value(value);
         String text = output.toString();
         return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
+    }
+
+    /** Notes that the type has no field for a member. */
+    UnfitJsonException lackingField() {
+        lacksField = true;
+        return this;
+    }
+
+    boolean lacksField() {
+        return lacksField;
     }
 
     /** Adds the member of an object that has the value. */

@@ -63,6 +63,11 @@ public final class Steps {
         return rewrite.getTypesList().stream().flatMap(type -> type.getStepsList().stream());
     }
 
+    /** Returns whether a step converts the whole value of its field through JSON. */
+    public static boolean isThroughJson(Step step) {
+        return !step.getJsonTypes().isEmpty();
+    }
+
     /** Returns the new spelling of an old value. */
     public static String mapped(Step step, String text) {
         for (Mapping mapping : step.getMappingsList()) {
@@ -96,7 +101,9 @@ public final class Steps {
         if (!from.getNumbersList().equals(to.getNumbersList())) {
             parts.add("moved to " + to.getPath() + " (field " + to.getNumbers(to.getNumbersCount() - 1) + ")");
         }
-        if (from.getType() != to.getType() || from.getIsRepeated() != to.getIsRepeated()) {
+        if (isThroughJson(step)) {
+            parts.add("keep their JSON in the new type");
+        } else if (from.getType() != to.getType() || from.getIsRepeated() != to.getIsRepeated()) {
             parts.add("from " + ValueSpelling.described(from) + " to " + ValueSpelling.described(to));
         }
         step.getMappingsList()
