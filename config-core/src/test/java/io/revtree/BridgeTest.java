@@ -25,6 +25,7 @@ class BridgeTest {
             "JsonSink",
             "JsonSource",
             "Misspelling",
+            "NumberTexts",
             "TextParts",
             "TextPosition",
             "UntypedScalar",
