@@ -35,8 +35,8 @@ record Programs(Path folder) {
                 .filter(Files::isExecutable)
                 .map(Path::toString)
                 .findFirst()
-                .orElseGet(() -> name.equals("grpcurl") // Debian has no package of it
-                        ? Assumptions.abort("grpcurl is not installed")
+                .orElseGet(() -> List.of("grpcurl", "pydantic-python").contains(name) // Debian has no packages of these
+                        ? Assumptions.abort(name + " is not installed")
                         : missing(name + " is not installed"));
     }
 

@@ -82,15 +82,11 @@ class PythonClientsTest {
                                 .header("Authorization", "Bearer " + token))
                         .body());
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String python = folder.resolve("venv/bin/python").toString();
+        String python = Programs.find("pydantic-python");
 
         assertThat(programs.run(java, "-jar", generator.toString(), "generate", "-g", "python", "-i", "openapi.json"))
                 .doesNotStartWith("exit code");
-        // The client needs a newer pydantic than Debian has.
-        assertThat(programs.run(programs.python("ensurepip"), "-m", "venv", "venv"))
-                .isEmpty();
-        assertThat(programs.run(python, "-m", "pip", "install", "-r", "requirements.txt"))
-                .doesNotStartWith("exit code");
+        
         assertThat(programs.run(
                         python,
                         Programs.script("generated_client.py"),
