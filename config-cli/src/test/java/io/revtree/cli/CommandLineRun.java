@@ -216,13 +216,17 @@ public final class CommandLineRun {
             return out.strip();
         }
 
-/** Checks that an import has made a commit, and that its only note tells of removed nodes with these words. */
-public void removesNodes(String... parts) {
- assertThat(code).as("%s: %s", command, err).isZero();
- assertThat(out).as(command).matches("[0-9a-f]{64}\n");
- assertThat(err).as(command).hasLineCount(1).startsWith("revtree: removed ").endsWith("revtree revert " + out);
- List.of(parts).forEach(part -> assertThat(err).contains(part));
-}
+        /** Checks that an import has made a commit, and that its only note tells of removed nodes with these words. */
+        public void removesNodes(String... parts) {
+            assertThat(code).as("%s: %s", command, err).isZero();
+            assertThat(out).as(command).matches("[0-9a-f]{64}\n");
+            assertThat(err)
+                    .as(command)
+                    .hasLineCount(1)
+                    .startsWith("revtree: removed ")
+                    .endsWith("revtree revert " + out);
+            List.of(parts).forEach(part -> assertThat(err).contains(part));
+        }
 
         public List<String> lines() {
             succeeds();

@@ -28,11 +28,12 @@ class ImportTest {
         assertThat(preview.code()).isZero();
         assertThat(preview.out().lines()).hasSize(3).contains("~ /devices/olt-1/ports/10 label: \"b\" -> \"c\"");
         revtree.run("ls", "/devices/olt-1/ports").prints("1", "2", "10");
-        revtree.runWith(ports, "import", "-", "/devices/olt-1/ports").removesNodes("1 node ", "(/devices/olt-1/ports/1)");
+        revtree.runWith(ports, "import", "-", "/devices/olt-1/ports")
+                .removesNodes("1 node ", "(/devices/olt-1/ports/1)");
         revtree.run("ls", "/devices/olt-1/ports").prints("2", "3", "10");
         assertThat(revtree.run("diff", "main~1", "main").lines())
                 .isEqualTo(preview.out().lines().toList());
-        importYaml("[{text: only}]", "/notes").removesNodes();
+        importYaml("[{text: only}]", "/notes").commit();
         revtree.run("get", "/notes").prints("{\"text\":\"only\"}");
         importYaml("[]", "/devices").removesNodes("and others");
         revtree.run("ls", "/devices").prints();

@@ -71,7 +71,7 @@ class RulesTest {
                 .collect(joining(",", "[", "]"));
         stage.serverShell("ada")
                 .runWith(ports, "import", "-", "/ports", "--ignore-rules")
-                .commit();
+                .removesNodes();
 
         Result check = stage.serverShell("rita").run("check");
         assertThat(check.out().lines()).hasSize(1_010);

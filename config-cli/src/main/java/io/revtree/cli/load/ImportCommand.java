@@ -178,7 +178,7 @@ public final class ImportCommand extends CommitCommand {
         if (file.equals("-") || format != null) {
             note("infer reads a file by its ending: save the input as .yaml, .json or .csv, and name that file");
         }
-        
+
         List<String> keyFiles = spec().findOption("--key-file").originalStringValues();
         boolean needsKey = !keyFiles.isEmpty()
                 || (address() instanceof StoreAddress && terminal().variable("REVTREE_KEY_FILE") == null);
@@ -187,9 +187,12 @@ public final class ImportCommand extends CommitCommand {
                 needsKey ? " --key-file " + (keyFiles.isEmpty() ? "net.key" : Arguments.quoted(keyFiles.get(0))) : "");
     }
 
-    private String onBranch(String arguments) { String branch = namedBranch(); return nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch)); }
+    private String onBranch(String arguments) {
+        String branch = namedBranch();
+        return nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch));
+    }
 
-/** Writes the input, and tells of its secrets that are not sealed. */
+    /** Writes the input, and tells of its secrets that are not sealed. */
     private Outcome put(ImportInput given, String place, ImportTarget target) {
         Schema schema = target.state().schema();
         return given.put(place, new ImportTarget(target.state(), target.codec(), edits -> {
@@ -266,7 +269,13 @@ public final class ImportCommand extends CommitCommand {
     protected List<String> warnings(Outcome outcome, TreeConnection tree) {
         return input == null
                 ? List.of()
-                : Stream.of(secretWarnings, Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides),
- input instanceof TableInput ? List.<String>of() : RemovedNodes.notes(outcome, tree.service(), this::onBranch)).flatMap(List::stream).toList();
+                : Stream.of(
+                                secretWarnings,
+                                Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides),
+                                input instanceof TableInput
+                                        ? List.<String>of()
+                                        : RemovedNodes.notes(outcome, tree.service(), this::onBranch))
+                        .flatMap(List::stream)
+                        .toList();
     }
 }

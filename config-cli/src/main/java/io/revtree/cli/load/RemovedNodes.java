@@ -1,15 +1,15 @@
 package io.revtree.cli.load;
 
-import io.revtree.service.Outcome;
-import io.revtree.ConfigChange;
 import io.revtree.ChangeKind;
-import io.revtree.ConfigException;
 import io.revtree.Commit;
-import java.util.function.UnaryOperator;
-import java.util.List;
-import io.revtree.store.StoreException;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigException;
+import io.revtree.service.Outcome;
 import io.revtree.service.TreeService;
 import io.revtree.service.text.Text;
+import io.revtree.store.StoreException;
+import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The note on the nodes that an import has removed. An outdated file lacks the newer ones, and a reconciler then wipes their devices. */
 final class RemovedNodes {
@@ -21,14 +21,26 @@ final class RemovedNodes {
     /** Returns one line if a commit that has landed removes nodes. A dry run and a review show their changes anyway. */
     static List<String> notes(Outcome outcome, TreeService service, UnaryOperator<String> nextCommand) {
         Commit commit = outcome.commit();
-        if (commit == null || outcome.proposal() != null) { return List.of(); }
-        List<ConfigChange> changes;
-        try { changes = service.summary(commit, null, CHANGES_MAX); }
-        catch (ConfigException | StoreException e) { return List.of(); // the commit must not appear to fail
+        if (commit == null || outcome.proposal() != null) {
+            return List.of();
         }
-        List<String> paths = changes.stream().filter(change -> change.kind() == ChangeKind.REMOVE).map(ConfigChange::path).sorted().toList();
-        return paths.isEmpty() ? List.of() : List.of("removed " + (changes.size() == CHANGES_MAX ? "at least " : "") + Text.count(paths.size(), "node", "nodes")
-            + " that the input lacks (" + Text.plain(paths.get(0)) + (paths.size() > 1 ? " and others" : "") + "); to take the import back, run "
-            + nextCommand.apply("revert " + commit.id()));
+        List<ConfigChange> changes;
+        try {
+            changes = service.summary(commit, null, CHANGES_MAX);
+        } catch (ConfigException | StoreException e) {
+            return List.of(); // the commit must not appear to fail
+        }
+        List<String> paths = changes.stream()
+                .filter(change -> change.kind() == ChangeKind.REMOVE)
+                .map(ConfigChange::path)
+                .sorted()
+                .toList();
+        return paths.isEmpty()
+                ? List.of()
+                : List.of("removed " + (changes.size() == CHANGES_MAX ? "at least " : "")
+                        + Text.count(paths.size(), "node", "nodes")
+                        + " that the input lacks (" + Text.plain(paths.get(0)) + (paths.size() > 1 ? " and others" : "")
+                        + "); to take the import back, run "
+                        + nextCommand.apply("revert " + commit.id()));
     }
 }
