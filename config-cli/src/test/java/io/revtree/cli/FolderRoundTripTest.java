@@ -128,7 +128,8 @@ class FolderRoundTripTest {
             some(PATTERNS, 1 + random.nextInt(PATTERNS.size())).forEach(each -> export.add("--split=" + each));
             // The second export meets the files of another tree.
             for (int again = 0; again < 2; again++) {
-                String head = revtree.runWith(tree().toString(), "import", "-").out().strip();
+                String head =
+                        revtree.runWith(tree().toString(), "import", "-").out().strip();
                 assertThat(head).matches("[0-9a-f]{64}");
                 String how = "seed " + seed + ", " + export;
                 assertThat(revtree.run(export.toArray(String[]::new)).err())

@@ -331,7 +331,7 @@ class ShellParityTest {
             out = out.replaceAll("(?m)^[0-9a-f]{64}$", "<commit>");
         }
         String err = result.err()
-                .replaceAll("(?<=taken back in |taken back by commit )\\w+", "<new>")
+                .replaceAll("(?<=taken back in |taken back by commit |import back, run revtree revert )\\w+", "<new>")
                 .replace(own.toString(), "$DIR")
                 .replaceAll(Pattern.quote(folder.toString()) + "\\S*", "<file>");
         return new Effects(result.code(), out, err, files(own), moved);
