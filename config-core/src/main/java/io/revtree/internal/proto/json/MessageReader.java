@@ -181,7 +181,8 @@ final class MessageReader {
                     + (source.definesAnchor(object, name) ? "; if it only holds anchors, name it x-" + name : "");
             throw isStray(name, object.get(name))
                     ? UnfitJsonException.ofStrayName(problem, Misspelling.noSuchField(type, name))
-                    : new UnfitJsonException(problem);
+                            .lackingField()
+                    : new UnfitJsonException(problem).lackingField();
         }
         if (!name.equals(field.getName()) && object.has(field.getName())) {
             throw givenTwice(field);
