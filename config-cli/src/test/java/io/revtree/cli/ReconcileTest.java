@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.revtree.ConfigRoot;
-import io.revtree.Keyring;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TestServers;
 import io.revtree.server.TokenFile;
 import io.revtree.status.ReconcilerStatus;
-import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -28,155 +25,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests for {@code reconcile}, with real scripts, on a tree in memory that the test has open too. */
+/** Tests for the calls of {@code reconcile}. */
 @DisabledOnOs(OS.WINDOWS)
-class ReconcileTest {
-
-    private static final String PROTO = """
-            syntax = "proto3";
-            package lab;
-            import "revtree/options.proto";
-            import "revtree/rules.proto";
-            message Lab {
-              option (revtree.rules) = true;
-              repeated Switch switches = 1 [(revtree.child_node) = {key: "name"}];
-              repeated Profile profiles = 2 [(revtree.child_node) = {key: "name"}];
-            }
-            message Switch {
-              string name = 1;
-              string profile = 2 [(revtree.refers_to) = "/profiles"];
-              string password = 3 [(revtree.secret) = true];
-              repeated Port ports = 4 [(revtree.child_node) = {key: "number"}];
-            }
-            message Port {
-              uint32 number = 1;
-              string profile = 2 [(revtree.refers_to) = "/profiles"];
-            }
-            message Profile {
-              string name = 1;
-              uint32 vlan = 2;
-            }
-            """;
-
-    private static final String TREE = """
-            profiles: [{name: guest, vlan: 20}, {name: office, vlan: 10}]
-            switches: [{name: a, profile: office, ports: [{number: 1, profile: guest}]}, {name: b, profile: guest}]
-            """;
-
-    /** A script that appends its input to the file {@code calls}. */
-    private static final String RECORD = "cat >>calls";
-
-    @TempDir
-    private static Path common;
-
-    @TempDir
-    private Path folder;
-
-    private CommandLineRun cli;
-    private KvStore store;
-    private ConfigRoot root;
-
-    @BeforeAll
-    static void createTree() {
-        CommandLineRun first = new CommandLineRun(common);
-        Keyring unused = Keyring.generate(Path.of(key()));
-        first.run(
-                        "init",
-                        "--root",
-                        "lab.Lab",
-                        "--schema",
-                        first.file("lab.proto", PROTO).toString(),
-                        "--seal-with",
-                        key())
-                .commit();
-        first.runWith(TREE, "import", "-", "--format", "yaml").commit();
-    }
-
-    private static String key() {
-        return common.resolve("key").toString();
-    }
-
-    @BeforeEach
-    void copyTree() {
-        open("memory:" + folder.getFileName());
-    }
-
-    private void open(String url) {
-        store = KvStores.open(url);
-        try (KvStore first = KvStores.open("rocksdb:" + common.resolve("store") + "?readonly=true")) {
-            var unused = ConfigRoot.copy(first, store, progress -> {});
-        }
-        root = ConfigRoot.load(store);
-        cli = new CommandLineRun(folder).with("REVTREE_STORE", url).with("PATH", System.getenv("PATH"));
-    }
-
-    @AfterEach
-    void close() {
-        root.close();
-        store.close();
-    }
-
-    /** Starts the reconciler {@code push} with a script that runs in the folder of the test. */
-    private RunningCommand start(String pattern, String script, String... options) {
-        return cli.start(Stream.of(
-                        Stream.of("reconcile", "push", pattern),
-                        Stream.of(options),
-                        Stream.of("--", script("push.sh", script)))
-                .flatMap(words -> words)
-                .toArray(String[]::new));
-    }
-
-    private String script(String name, String text) {
-        return program(name, "#!/bin/sh\ncd '" + folder + "'\n" + text + "\n");
-    }
-
-    private String program(String name, String text) {
-        Path file = cli.file(name, text);
-        assertThat(file.toFile().setExecutable(true)).isTrue();
-        return file.toString();
-    }
-
-    private void awaitArrival(RunningCommand push) {
-        push.awaitPrinted("started");
-        push.await(() -> root.reconcilers().status("push").hasArrived());
-    }
-
-    private TargetStatus awaitState(RunningCommand push, String path, State state) {
-        push.awaitPrinted("started");
-        push.await(() -> target(path).state() == state);
-        return target(path);
-    }
-
-    private TargetStatus target(String path) {
-        return Objects.requireNonNull(root.reconcilers().target("push", path));
-    }
-
-    private List<JsonObject> calls() {
-        try {
-            return Files.readAllLines(folder.resolve("calls")).stream()
-                    .map(line -> JsonParser.parseString(line).getAsJsonObject())
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void assertMembers(JsonObject call, String expected) {
-        assertThat(call.asMap())
-                .containsAllEntriesOf(
-                        JsonParser.parseString(expected).getAsJsonObject().asMap());
-    }
+class ReconcileTest extends ReconciledLab {
 
     @Test
     void aChangeOfTheDeclaredReferencesMakesJustTheTargetsDueThatItConcerns() {
@@ -194,68 +52,6 @@ class ReconcileTest {
                         "/switches/a[/profiles/office]",
                         "/switches/b[/profiles/guest]",
                         "/switches/a[/profiles/office, /profiles/guest]");
-    }
-
-    @Test
-    @Tag("ci")
-    void theNativeFormIsStoredAndEachSwitchRepeatsTheCalls() {
-        root.setField("/profiles/guest", "vlan", 0);
-        callOnce();
-        callOnce("--native");
-        assertThat(root.reconcilers().retry("push", "/")).isOne();
-        callOnce();
-        callOnce("--no-native");
-
-        assertThat(calls())
-                .map(call -> call.getAsJsonObject("wanted").has("vlan"))
-                .containsExactly(false, true, true, false);
-        assertMembers(calls().get(1), "{certain: false}");
-    }
-
-    private void callOnce(String... options) {
-        try (RunningCommand push = start("/profiles/guest", RECORD, options)) {
-            push.awaitPrinted("is applied");
-            awaitArrival(push);
-        }
-    }
-
-    @Test
-    @Tag("ci")
-    void aRunningProgramKeepsItsFormWhenAStandbyBringsAnother() {
-        try (RunningCommand push = start("/profiles/guest", RECORD)) {
-            awaitArrival(push);
-            try (RunningCommand standby = start("/profiles/guest", RECORD, "--native")) {
-                standby.awaitPrinted("started");
-                root.setField("/profiles/guest", "vlan", 0);
-                awaitArrival(push);
-            }
-        }
-
-        assertThat(calls())
-                .map(call -> call.getAsJsonObject("wanted").has("vlan"))
-                .containsExactly(true, false);
-        assertThat(cli.run("status", "push").out()).contains("--native");
-    }
-
-    @Test
-    @Tag("ci")
-    void anObserverAndTheReadsHaveTheNativeForm() {
-        root.setField("/profiles/guest", "vlan", 0);
-        String observer = script("observe.sh", RECORD + "; exit 1");
-        try (RunningCommand push = start(
-                "/switches/b",
-                "true",
-                "--native",
-                "--read",
-                "/profiles",
-                "--observe",
-                observer,
-                "--observe-every",
-                "1s")) {
-            awaitState(push, "/switches/b", State.DRIFTED);
-        }
-
-        assertThat(calls().get(0).toString()).contains("\"ports\":[]", "{\"name\":\"guest\",\"vlan\":0}");
     }
 
     @ParameterizedTest
@@ -414,80 +210,6 @@ class ReconcileTest {
     }
 
     @Test
-    void aRestartWithFurtherReadsRepeatsTheCallsThatLackedThem() throws IOException {
-        String[] reads = {"--refs", "--read", "/profiles/new", "--read", "/profiles"};
-        try (RunningCommand push = start("/switches/*", "true", reads)) {
-            awaitArrival(push);
-        }
-        root.setField("/switches/b", "profile", "office");
-        try (RunningCommand push = start("/switches/*", "true")) {
-            awaitArrival(push);
-        }
-        try (RunningCommand push = start("/switches/*", RECORD, reads)) {
-            push.awaitPrinted("/switches/b is applied");
-            awaitArrival(push);
-        }
-
-        assertThat(Files.readAllLines(folder.resolve("calls"))).hasSize(1);
-        assertThat(cli.run("status").out()).contains("stored options: " + String.join(" ", reads));
-    }
-
-    @Test
-    void aRenamedIdentityStopsTheCallsUntilItIsNamedAgain() {
-        try (RunningCommand push = start("/profiles/*", "true", "--identity", "vlan")) {
-            awaitArrival(push);
-        }
-        assertThat(cli.run(
-                                "schema",
-                                "--schema",
-                                cli.file("lab.proto", PROTO.replace("vlan", "tag"))
-                                        .toString())
-                        .code())
-                .isZero();
-        assertThat(root.reconcilers().status("push").problem()).contains("no longer fits --identity vlan");
-
-        try (RunningCommand push = start("/profiles/*", "true", "--identity", "tag")) {
-            awaitArrival(push);
-        }
-        cli.run("reconcile", "other", "/switches/*", "--identity", "password", "--", "true")
-                .fails(1, "cannot identify a device");
-    }
-
-    @Test
-    void forgettingAPendingRemovalWarns() {
-        try (RunningCommand push = start("/switches/*", "true")) {
-            awaitArrival(push);
-        }
-        root.remove("/switches/b");
-
-        assertThat(cli.run("reconcile", "--forget", "push").err())
-                .contains("warning: push has pending removals", "/switches/b");
-    }
-
-    @Test
-    void forgettingWaitingTargetsAsksOrWarnsAndPrintsTheCommandThatBringsItBack() throws IOException {
-        cli.run("reconcile", "web", "/switches/*", "--agents", "--refs", "--waves", "1", "--soak", "90m");
-        String options = root.reconcilers().status("web").options();
-        try (AskingCommand forget =
-                new AskingCommand("memory:" + folder.getFileName(), true, "reconcile", "--forget", "web")) {
-            forget.awaitTold("Forget it?", 1);
-            forget.type("n");
-            assertThat(forget.end().code()).isEqualTo(1);
-        }
-
-        String told = cli.run("reconcile", "--forget", "web").err();
-        assertThat(told).contains("warning: web has 2 targets waiting");
-        assertThat(root.reconcilers().list()).isEmpty();
-        cli.run(told.substring(told.indexOf("reconcile web"))
-                .strip()
-                .replace("'", "")
-                .split(" ", -1));
-        assertThat(root.reconcilers().status("web").options())
-                .isEqualTo(options)
-                .contains("--refs", "--soak 1h30m");
-    }
-
-    @Test
     void stdinHasTheTargetAndWhatItReads() {
         try (RunningCommand push =
                 start("/switches/a", RECORD, "--refs", "--read", "/profiles/new", "--read", "/switches/b/ports")) {
@@ -601,44 +323,6 @@ class ReconcileTest {
     }
 
     @Test
-    void wrongArgumentsAreRefusedBeforeAnythingIsRegistered() {
-        refused("push /switches/* true", 2, "then -- and the command");
-        refused("push /switches/a /switches/b -- true", 2, "one PATTERN in quotes");
-        refused("push -- true", 2, "then -- and the command");
-        refused("push /switches/* -- ./absent.sh", 1, "'./absent.sh' cannot be started: there is no such file");
-        refused("push /switches/* --observe ./absent.sh -- true", 1, "cannot be started");
-        refused("push /switches/* --repair -- true", 2, "--repair needs --observe");
-        refused("push /switches/* --timeout 0s -- true", 2, "--timeout", "from 1s to 365d");
-        refused("push /switches/* --backoff 5m,1s -- true", 2, "--backoff", "such as 1s,5m");
-        refused("push /switches/* --concurrency 0 -- true", 2, "--concurrency", "from 1 to");
-        refused("push /switches/* --calls-per-second 0 -- true", 2, "--calls-per-second", "at least");
-        refused("push /switches/* --sealed --key-file key -- true", 2, "leave out --key-file");
-        refused("push /switches/* --read /profile -- true", 1, "/profile");
-        refused("push /switch/* -- true", 1, "/switch");
-        refused("push /switches/* --branch absent -- true", 1, "absent");
-        refused(
-                "push /switches/* --server http://localhost:1 -- true",
-                2,
-                "needs the store itself",
-                "--store https://HOST");
-        refused("--forget push --sealed", 2, "--forget takes only");
-        refused("--forget push", 1, "push");
-
-        assertThat(root.reconcilers().list()).isEmpty();
-    }
-
-    @Test
-    void malformedOptionsOfWavesAreRefusedBeforeAnythingIsStored() {
-        refused("push /switches/* --wave-timeout 1m -- true", 2, "need --waves");
-        refused("push /switches/* --waves none --soak 10m -- true", 2, "need --waves");
-        refused("push /switches/* --waves 5,5 -- true", 2, "--waves: ", "5 must be larger");
-        refused("push /switches/* --waves 1 --window 02:00-04:00 -- true", 2, "--window: ", "a time zone");
-        refused("push /switches/* --waves 1 --wave-by profil -- true", 1, "profile");
-        refused("push /switches/* --waves 1 --wave-by password -- true", 1, "not a secret");
-        assertThat(root.reconcilers().list()).isEmpty();
-    }
-
-    @Test
     void theCheckOfTheManualHaltsASharedChangeAtItsCanary() throws IOException {
         String[] blocks =
                 Files.readString(Path.of("../docs/guides/rollouts.md")).split("```(sh)?\n", 5);
@@ -708,23 +392,6 @@ class ReconcileTest {
                     .contains("1 removal is given up");
             awaitArrival(push);
         }
-    }
-
-    @Test
-    void aRingOfZeroAndADroppedSafeguardAreWarnedOf() {
-        cli.run("set", "/profiles/guest", "vlan=0").commit();
-        try (RunningCommand first = start("/profiles/*", "true", "--waves", "1", "--wave-by", "vlan")) {
-            first.awaitPrinted("Targets whose vlan is 0 go last");
-            first.awaitPrinted("started");
-        }
-        try (RunningCommand second = start("/profiles/*", "true", "--waves", "1")) {
-            second.awaitPrinted("DROPS --wave-by vlan. They were: --waves 1 --wave-by vlan");
-            second.awaitPrinted("started");
-        }
-    }
-
-    private void refused(String arguments, int code, String... parts) {
-        cli.run(("reconcile " + arguments).split(" ")).fails(code, parts);
     }
 
     @Test
