@@ -223,4 +223,42 @@ class InferExtendTest {
             assertThat(result.out()).as("%s", result).isEqualTo(expected);
         }
     }
+
+    @Test
+    void aTextThatOnlyLooksSecretIsAskedAboutOnce() {
+        file("in/a.yaml", "{token: Ring-1, url: none}");
+        shell.adopt("in --no-secret '/in/* token'");
+        file("in/b.yaml", "{token: Ring-2, url: 'ftp://anonymous:guest@mirror'}");
+        shell.attempt("revtree import in /in --extend").fails(1, "add --secret '/in/* url';");
+        shell.run("revtree import in /in --extend --no-secret '/in/* url'");
+
+        assertThat(shell.run("revtree infer --extend in").err()).contains("the stored schema fits");
+        file("in/c.yaml", "token: Ring-3");
+        assertThat(shell.run("revtree import in /in").err()).doesNotContain("secret");
+        shell.extend("in --secret '/in/* token'");
+        assertThat(shell.run("revtree export").out()).doesNotContain("Ring");
+    }
+
+    @Test
+    void numbersKeepAZeroFractionAndAllOf64Bits() {
+        file("in/a.yaml", "{version: 1.0, steps: [0.5, 2.0], id: 18446744073709551615}");
+        shell.adopt("in");
+        assertThat(shell.exported("/in/a"))
+                .hasToString("{\"version\":1.0,\"steps\":[0.5,2.0],\"id\":18446744073709551615}");
+
+        file("in/b.yaml", "{version: 2, steps: [auto]}");
+        assertThat(shell.extend("in").err()).containsPattern("lose their spelling.*\n  /in/. version");
+        assertNative("/in/b", "{version: 2, steps: [auto]}");
+    }
+
+    @Test
+    void aPlanOfAFileWithANewFieldNamesTheWayOn() {
+        file("in/a.yaml", "mtu: 1500");
+        shell.adopt("in");
+        shell.run("revtree export --dir later/config --split '/in/*'");
+        file("later/config/in/b.yaml", "mut: 9000");
+
+        assertThat(shell.attempt("revtree plan later/config").err())
+                .containsSubsequence("did you mean mtu", "infer --extend");
+    }
 }

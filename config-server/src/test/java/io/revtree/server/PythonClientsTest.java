@@ -86,7 +86,7 @@ class PythonClientsTest {
 
         assertThat(programs.run(java, "-jar", generator.toString(), "generate", "-g", "python", "-i", "openapi.json"))
                 .doesNotStartWith("exit code");
-        
+
         assertThat(programs.run(
                         python,
                         Programs.script("generated_client.py"),

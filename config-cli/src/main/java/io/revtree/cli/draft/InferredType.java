@@ -18,6 +18,9 @@ public record InferredType(
     public static final String STRUCT = ".google.protobuf.Struct";
     public static final String LIST_VALUE = ".google.protobuf.ListValue";
 
+    /** With plain spelling, it writes 60.0 where a double writes 60. */
+    public static final String DOUBLE_VALUE = ".google.protobuf.DoubleValue";
+
     /** The number of values of a field. */
     public enum Cardinality {
         /** A key, which needs no presence. */

@@ -10,6 +10,7 @@ import com.google.protobuf.DescriptorProtos.FileOptions;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DoubleValue;
 import com.google.protobuf.ExtensionLite;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -183,10 +184,17 @@ public final class SchemaDraft {
         } else {
             field.setType(FieldDescriptorProto.Type.valueOf("TYPE_" + type.toUpperCase(Locale.ROOT)));
         }
-        FileDescriptor struct = Struct.getDescriptor().getFile();
-        if (InferredType.of(type).isFree() && !file.getDependencyList().contains(struct.getName())) {
-            file.addDependency(struct.getName());
-            files.putIfAbsent(struct.getName(), struct.toProto().toBuilder());
+        if (InferredType.of(type).isFree()) {
+            addImport(file, Struct.getDescriptor().getFile());
+        } else if (type.equals(InferredType.DOUBLE_VALUE)) {
+            addImport(file, DoubleValue.getDescriptor().getFile());
+        }
+    }
+
+    private void addImport(FileDescriptorProto.Builder file, FileDescriptor imported) {
+        if (!file.getDependencyList().contains(imported.getName())) {
+            file.addDependency(imported.getName());
+            files.putIfAbsent(imported.getName(), imported.toProto().toBuilder());
         }
     }
 

@@ -96,4 +96,13 @@ public final class StoredFields {
                 .map(InferredNames::folded)
                 .collect(Collectors.toSet());
     }
+
+    /** Returns whether the owner has decided that a field only looks like a secret. */
+    public static boolean isNotSecret(FieldDescriptor field) {
+        return field.getOptions()
+                .getUnknownFields()
+                .getField(Options.NOT_SECRET_FIELD_NUMBER)
+                .getVarintList()
+                .contains(1L);
+    }
 }

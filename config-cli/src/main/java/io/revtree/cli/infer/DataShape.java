@@ -250,4 +250,9 @@ final class DataShape {
                 || hasWithin(ValueTrait.BOOL_WORD)
                 || hasWithin(ValueTrait.BEYOND_DOUBLE);
     }
+
+    /** Returns whether a double, or free JSON, would write a number here or further inside otherwise. */
+    boolean losesSpellingInDouble() {
+        return hasWithin(ValueTrait.RESPELLED) || hasWithin(ValueTrait.POINT_ZERO);
+    }
 }

@@ -2,6 +2,7 @@ package io.revtree.cli.infer;
 
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.service.table.Cells;
@@ -97,6 +98,11 @@ public final class GuessOptions {
     /** Returns whether {@code --secret} names a place. */
     boolean namesSecret(DataPlace place) {
         return secrets.contains(place.path());
+    }
+
+    /** Returns whether {@code --no-secret} holds for later files too. A list or a map may yet get a real secret. */
+    boolean staysPlain(DataPlace place, InferredType type) {
+        return plain.contains(place.path()) && type.equals(InferredType.of("string"));
     }
 
     /** Returns a child of the root with the chosen key, if there is one. The key of a directory is always the name of a file. */

@@ -43,7 +43,10 @@ enum InferenceNote {
         Map<InferenceNote, Boolean> applies = Map.of(
                 AS_BOOL, type.item().equals("bool") && values.has(ValueTrait.BOOL_WORD),
                 AS_TEXT, type.item().equals("string") && !values.hasAtMost(ValueTrait.TEXT),
-                RESPELLED, (type.isFree() || type.item().equals("double")) && values.hasWithin(ValueTrait.RESPELLED),
+                RESPELLED,
+                        type.item().equals(InferredType.DOUBLE_VALUE)
+                                ? values.has(ValueTrait.INTEGER) || values.has(ValueTrait.RESPELLED)
+                                : (type.isFree() || type.item().equals("double")) && values.losesSpellingInDouble(),
                 NEEDS_QUOTES, type.isFree() && values.needsQuotes());
         return applies.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey);
     }

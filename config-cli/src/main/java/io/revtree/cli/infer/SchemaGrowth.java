@@ -203,8 +203,13 @@ final class SchemaGrowth {
             use.misfitPlace = place;
             use.widening = widening;
         }
-        if (!isSecret && shape.hasWithin(ValueTrait.SECRET)) {
-            use.secretPlaces.add(place);
+        boolean isDecided = StoredFields.isNotSecret(field) && shape.isScalar() && !guesses.namesSecret(place);
+        if (!isSecret && !isDecided) {
+            if (guesses.staysPlain(place, wider)) {
+                draft.set(field, Options.notSecret, true);
+            } else if (shape.hasWithin(ValueTrait.SECRET)) {
+                use.secretPlaces.add(place);
+            }
         }
         if (shape.losesValuesIn(wider)) {
             notes.accept(InferenceNote.DROPPED, place.path());

@@ -134,6 +134,9 @@ final class SchemaInference {
             options.setExtension(RulesProto.secret, true);
             notes.accept(InferenceNote.SECRET, place.path());
         }
+        if (guesses.staysPlain(place, type)) {
+            options.setExtension(Options.notSecret, true);
+        }
         if (shape.has(ValueTrait.FILE_NAME)) {
             // False is stated too, since an extension marks the keys of release 0.4, which state neither.
             options.setExtension(Options.fileName, shape.count == 0);
@@ -242,15 +245,20 @@ final class SchemaInference {
         }
         if (shape.isOnly(ValueTrait.NUMBER) && !shape.has(ValueTrait.FRACTION) && !shape.has(ValueTrait.SECRET)) {
 
+            if (shape.has(ValueTrait.BEYOND_INT64)) {
+                return shape.has(ValueTrait.NEGATIVE) ? "string" : "uint64";
+            }
             return shape.has(ValueTrait.BEYOND_INT32) ? "int64" : "int32";
         }
-        if (shape.needsQuotes() || (shape.has(ValueTrait.SECRET) && shape.has(ValueTrait.RESPELLED))) {
+        if (shape.needsQuotes() || (shape.has(ValueTrait.SECRET) && shape.losesSpellingInDouble())) {
 
             return "string";
         }
         if (shape.isOnly(ValueTrait.NUMBER) && !shape.has(ValueTrait.SECRET)) {
 
-            return "double";
+            return shape.has(ValueTrait.POINT_ZERO) && !shape.has(ValueTrait.INTEGER)
+                    ? InferredType.DOUBLE_VALUE
+                    : "double";
         }
         return shape.isOnly(ValueTrait.TEXT) ? "string" : null;
     }

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.revtree.Schema;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.StoredFields;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
@@ -93,7 +94,8 @@ public final class UnmarkedSecrets {
         Map<String, Object> members = new LinkedHashMap<>();
         message.getAllFields().forEach((field, value) -> {
             if (!(value instanceof String || value instanceof Message || value instanceof List)
-                    || schema.isSecret(field)) {
+                    || schema.isSecret(field)
+                    || StoredFields.isNotSecret(field)) {
                 return;
             }
             if (field.isMapField()) {

@@ -4,6 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.UntypedScalar;
 import java.math.BigInteger;
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -21,10 +23,14 @@ enum ValueTrait {
     /** A bool of YAML 1.1, such as {@code yes}, which free JSON refuses. */
     BOOL_WORD,
     EMPTY,
+    INTEGER,
     FRACTION,
+    /** A whole number with a fraction, such as {@code 60.0}. */
+    POINT_ZERO,
     NEGATIVE,
     BEYOND_INT32,
     BEYOND_UINT32,
+    BEYOND_INT64,
     /** An integer of which a double may lose digits. */
     BEYOND_DOUBLE,
     /** A number that may be meant as a text, such as the version {@code 1.10}. */
@@ -52,10 +58,11 @@ enum ValueTrait {
     /** A value that is a likely secret, whatever its name. */
     SECRET;
 
-    private static final int DOUBLE_BITS = 53;
+    private static final Map<ValueTrait, Integer> BITS_MAX =
+            Map.of(BEYOND_INT32, 31, BEYOND_UINT32, 32, BEYOND_DOUBLE, 53, BEYOND_INT64, 63);
     private static final int NUMBER_LENGTH_MAX = 100;
-    private static final Pattern INTEGER = Pattern.compile("[-+]?\\d++");
-    private static final Pattern ODD_FRACTION = Pattern.compile("\\.\\d*0$|^\\d+[eE]\\d|\\d{18}");
+    private static final Pattern DIGITS = Pattern.compile("[-+]?\\d++");
+    private static final Pattern ODD_FRACTION = Pattern.compile("\\.\\d+0$|^\\d+[eE]\\d|\\d{18}");
 
     private static final Pattern NUMBER_OR_BOOL =
             Pattern.compile("true|false|NaN|-?(Infinity|(0|[1-9]\\d*+)(\\.\\d++)?)");
@@ -102,20 +109,30 @@ enum ValueTrait {
         if (text.length() > NUMBER_LENGTH_MAX) {
             return Set.of(AMBIGUOUS);
         }
-        if (INTEGER.matcher(text).matches()) {
-            int bits = new BigInteger(text).bitLength();
-            if (bits <= Integer.SIZE) {
-                return bits < Integer.SIZE ? Set.of(NUMBER) : Set.of(NUMBER, BEYOND_INT32);
-            }
-            if (bits <= DOUBLE_BITS) {
-                return Set.of(NUMBER, BEYOND_INT32, BEYOND_UINT32);
-            }
-            return bits < Long.SIZE ? Set.of(NUMBER, BEYOND_INT32, BEYOND_UINT32, BEYOND_DOUBLE) : Set.of(AMBIGUOUS);
+        if (DIGITS.matcher(text).matches()) {
+            return ofInteger(new BigInteger(text));
         }
         double number = Double.parseDouble(text);
         if (!Double.isFinite(number) || (number == 0 && text.matches("[-+0.]*[1-9].*"))) {
             return Set.of(AMBIGUOUS);
         }
+        if (text.endsWith(".0") && !ODD_FRACTION.matcher(text).find()) {
+            return Set.of(NUMBER, FRACTION, POINT_ZERO);
+        }
         return ODD_FRACTION.matcher(text).find() ? Set.of(NUMBER, FRACTION, RESPELLED) : Set.of(NUMBER, FRACTION);
+    }
+
+    private static Set<ValueTrait> ofInteger(BigInteger number) {
+        int bits = number.bitLength();
+        if (bits > (number.signum() < 0 ? Long.SIZE - 1 : Long.SIZE)) {
+            return Set.of(AMBIGUOUS);
+        }
+        Set<ValueTrait> traits = EnumSet.of(NUMBER, INTEGER);
+        BITS_MAX.forEach((beyond, limit) -> {
+            if (bits > limit) {
+                traits.add(beyond);
+            }
+        });
+        return traits;
     }
 }

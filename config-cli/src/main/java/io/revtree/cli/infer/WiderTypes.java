@@ -79,6 +79,9 @@ enum WiderTypes {
         if (keepsNull && shape.has(ValueTrait.NULL)) {
             return InferredType.VALUE;
         }
+        if (type.equals(InferredType.DOUBLE_VALUE)) {
+            return reads(shape, ValueTrait.NUMBER) ? type : InferredType.VALUE;
+        }
         if (type.equals(InferredType.LIST_VALUE)) {
             return shape.hasAtMost(ValueTrait.LIST) ? type : InferredType.VALUE;
         }
@@ -91,7 +94,7 @@ enum WiderTypes {
             case MESSAGE, ENUM, BYTE_STRING -> type; // the owner's choice, whose values the import judges
             case STRING ->
                 shape.hasAtMost(ValueTrait.TEXT)
-                                || (shape.isScalar() && (!isExactFor(shape) || shape.has(ValueTrait.RESPELLED)))
+                                || (shape.isScalar() && (!isExactFor(shape) || shape.losesSpellingInDouble()))
                         ? type
                         : mixed(shape);
             case BOOLEAN -> reads(shape, ValueTrait.BOOL) ? type : mixed(shape);
@@ -103,10 +106,8 @@ enum WiderTypes {
 
     private String integer(String type, DataShape shape) {
         boolean isUnsigned = type.startsWith("uint") || type.startsWith("fixed");
-        if (isUnsigned && type.endsWith("64") && shape.has(ValueTrait.AMBIGUOUS)) {
-            return type; // it holds numbers that no inferred type does
-        }
-        if (!reads(shape, ValueTrait.NUMBER)) {
+        boolean isWidest = isUnsigned && type.endsWith("64");
+        if (!reads(shape, ValueTrait.NUMBER) || shape.has(isWidest ? ValueTrait.NEGATIVE : ValueTrait.BEYOND_INT64)) {
             return mixed(shape);
         }
         if (shape.has(ValueTrait.FRACTION)) {

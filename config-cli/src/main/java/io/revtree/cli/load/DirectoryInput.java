@@ -1,6 +1,5 @@
 package io.revtree.cli.load;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -15,7 +14,6 @@ import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
-import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
@@ -45,8 +43,6 @@ final class DirectoryInput implements ImportInput {
 
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
-
-    private boolean lacksFields;
 
     DirectoryInput(Path directory, Terminal terminal) {
         this.directory = directory;
@@ -78,7 +74,7 @@ final class DirectoryInput implements ImportInput {
             ChildFile file = written.asNode(place.type());
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
-            Message node = read(text, place.type(), tree.codec());
+            Message node = tree.codec().readWhole(text, place.type());
             if (!declared.keyOf(node, 0, path).equals(key)) {
                 throw new InvalidJsonException(
                         text.positionOf("$." + declared.keyFields().get(0)),
@@ -93,7 +89,8 @@ final class DirectoryInput implements ImportInput {
             }
             edits.add(new Edit.Put(child.toString(), node, true));
         });
-        reader.refuseErrors(directory.toString(), "nothing was committed" + (lacksFields ? "; " + EXTEND_ADVICE : ""));
+        reader.refuseErrors(
+                directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
         return tree.write(edits);
     }
 
@@ -109,15 +106,6 @@ final class DirectoryInput implements ImportInput {
             return null;
         } catch (InvalidPathException e) {
             return null; // a program's check can name anything
-        }
-    }
-
-    private Message read(JsonSource text, Descriptor type, JsonCodec codec) {
-        try {
-            return codec.readWhole(text, type);
-        } catch (InvalidJsonException e) {
-            lacksFields |= e.lacksField();
-            throw e;
         }
     }
 

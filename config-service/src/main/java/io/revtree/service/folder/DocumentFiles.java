@@ -129,6 +129,11 @@ public final class DocumentFiles {
         progress.run();
     }
 
+    /** Returns whether a file has a member for which its type has no field. */
+    public boolean lacksFields() {
+        return faults.lacksFields();
+    }
+
     /** Reports the errors of all files, if there are any, and throws an {@link InputException} that ends with the consequence. */
     public void refuseErrors(String subject, String consequence) {
         faults.refuse(subject, listener, "; " + consequence);

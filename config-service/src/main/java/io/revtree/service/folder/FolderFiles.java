@@ -135,7 +135,13 @@ public final class FolderFiles {
                 faults.add(folder.shown(Manifest.FILE), String.valueOf(e.getMessage()));
             }
         }
-        faults.refuse(folder.folder(), listener, remedy);
+        faults.refuse(
+                folder.folder(),
+                listener,
+                remedy
+                        + (faults.lacksFields()
+                                ? "; for new fields, revtree infer --extend DIR prints the schema"
+                                : ""));
         if (files == null) {
             throw new InputException(folder.folder() + " has no " + Manifest.FILE);
         }

@@ -40,8 +40,13 @@ final class OptionText {
     private static final List<String> MERGES = List.of("FIELDS", "ATOMIC");
     private static final Map<Integer, String> FILE_FLAGS =
             Map.of(Options.PLAIN_SPELLING_FIELD_NUMBER, "plain_spelling");
-    private static final Map<Integer, String> FIELD_FLAGS =
-            Map.of(Options.FILE_NAME_FIELD_NUMBER, "file_name", Options.FILE_CONTENT_FIELD_NUMBER, "file_content");
+    private static final Map<Integer, String> FIELD_FLAGS = Map.of(
+            Options.FILE_NAME_FIELD_NUMBER,
+            "file_name",
+            Options.FILE_CONTENT_FIELD_NUMBER,
+            "file_content",
+            Options.NOT_SECRET_FIELD_NUMBER,
+            "not_secret");
 
     /** Features of languages, by the numbers of their extensions. */
     private static final Map<Integer, String> LANGUAGES =

@@ -24,12 +24,14 @@ public final class InputFaults {
             .thenComparingInt(Fault::column)
             .thenComparing(Fault::problem));
     private long count;
+    private boolean lacksFields;
 
     public void add(String file, String problem) {
         add(file, 0, 0, problem);
     }
 
-    public void add(String file, InvalidJsonException fault) {
+    public synchronized void add(String file, InvalidJsonException fault) {
+        lacksFields |= fault.lacksField();
         String place = fault.place().isEmpty() || fault.place().equals("$") ? "" : fault.place() + ": ";
         add(file, fault.line(), fault.column(), place + fault.problem());
     }
@@ -42,6 +44,11 @@ public final class InputFaults {
         }
     }
 
+    /** Returns whether a file has a member for which its type has no field. */
+    public synchronized boolean lacksFields() {
+        return lacksFields;
+    }
+
     public synchronized boolean isEmpty() {
         return count == 0;
     }
@@ -49,6 +56,7 @@ public final class InputFaults {
     public synchronized void addAll(InputFaults others) {
         others.first.forEach(fault -> add(fault.file, fault.line, fault.column, fault.problem));
         count += others.count - others.first.size();
+        lacksFields |= others.lacksFields;
     }
 
     /** Reports the errors and throws, if there are any. */

@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.Keyring;
 import io.revtree.SecretException;
-import io.revtree.internal.proto.json.FreeJson;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.node.Node;
@@ -59,7 +59,7 @@ public final class TreeSecrets {
         this.schema = schema;
         this.context = context;
         this.rules = rules;
-        this.sealsScalars = schema.root().descriptor().getFields().stream().anyMatch(FreeJson::hasPlainSpelling);
+        this.sealsScalars = FileForm.hasPlainSpelling(schema.root().descriptor().getFile());
         this.marked = new MarkedFields(schema.root(), schema.secretFields());
         this.walk = new NodeWalk(context.rootType(), marked::canBeIn);
         schema.root()

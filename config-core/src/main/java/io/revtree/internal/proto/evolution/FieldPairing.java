@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.FreeJson;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.option.SchemaTypes;
@@ -62,7 +63,7 @@ final class FieldPairing {
             // A file keeps its list. In other schemas, a list of one becomes its element, as for any type.
             return was.isRepeated()
                     && !now.isRepeated()
-                    && FreeJson.hasPlainSpelling(now)
+                    && FileForm.hasPlainSpelling(now.getFile())
                     && !typeName(now).equals("google.protobuf.Struct");
         }
 

@@ -3,7 +3,7 @@ package io.revtree.internal.proto.json;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.util.Set;
 
-/** The fields of free JSON, and the option under which such a field has the names and types of a file. */
+/** The fields of free JSON. */
 public final class FreeJson {
     private static final Set<String> TYPES =
             Set.of("google.protobuf.Value", "google.protobuf.Struct", "google.protobuf.ListValue");
@@ -14,10 +14,5 @@ public final class FreeJson {
     public static boolean isTypeOf(FieldDescriptor field) {
         return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                 && TYPES.contains(field.getMessageType().getFullName());
-    }
-
-    /** Returns whether the file of a field has the option {@code revtree.plain_spelling}. */
-    public static boolean hasPlainSpelling(FieldDescriptor field) {
-        return FileForm.hasPlainSpelling(field.getFile());
     }
 }

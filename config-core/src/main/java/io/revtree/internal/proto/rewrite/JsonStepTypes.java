@@ -21,7 +21,7 @@ import com.google.protobuf.TimestampProto;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WrappersProto;
 import io.revtree.CorruptObjectException;
-import io.revtree.internal.proto.json.FreeJson;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.options.Options;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +85,7 @@ public final class JsonStepTypes {
                         field.isRepeated()
                                 ? FieldDescriptorProto.Label.LABEL_REPEATED
                                 : FieldDescriptorProto.Label.LABEL_OPTIONAL);
-        if (field.toProto().hasJsonName() && FreeJson.hasPlainSpelling(field)) {
+        if (field.toProto().hasJsonName() && FileForm.hasPlainSpelling(field.getFile())) {
             copy.setJsonName(field.getJsonName());
         }
         return switch (field.getJavaType()) {
