@@ -28,6 +28,8 @@ enum Action {
     CHANGE_SCHEMA(3),
     MIGRATE(3),
     RELEASE(2),
+    EXTEND(1),
+    WIDEN(2),
     PAUSE(2),
     DISCONNECT(1),
     RESUME(2),

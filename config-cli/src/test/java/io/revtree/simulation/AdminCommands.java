@@ -10,8 +10,13 @@ import io.revtree.Commit;
 import io.revtree.ConfigRoot;
 import io.revtree.Migration;
 import io.revtree.Schema;
+import io.revtree.cli.draft.InferredType;
+import io.revtree.cli.draft.SchemaDraft;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
+import io.revtree.service.TreeHead;
+import io.revtree.service.request.SchemaWrite;
+import io.revtree.service.request.Write;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.Rollout;
 import io.revtree.store.KvStore;
@@ -113,6 +118,47 @@ final class AdminCommands {
         }
     }
 
+    /** Stores a new field and its first value in one commit. */
+    void extend(Step step) {
+        String branch = step.branch();
+        int number = 100 + step.number();
+        Values before = product.plain(branch);
+        Cell cell = new Cell(step.device(before), "extra" + number);
+        String value = step.value(cell.field());
+        log(step, "revtree import --extend" + CheckedCalls.flags(branch, null) + "  # with " + cell + "=" + value);
+        TreeHead head = product.as(User.ADMIN).head(branch);
+        var edits = new Write.Edits(
+                TreeCommands.assignment(cell, value).edits(),
+                List.of(),
+                head.commit().id().toString());
+        Outcome outcome = head.changeSchema(
+                        new SchemaWrite(withNewField(head.schema(), number).build(), null, edits),
+                        CheckedCalls.options(false),
+                        nodes -> {})
+                .outcome();
+        withOwnSchema.add(branch);
+        Values after = product.plain(branch);
+        Intent.exactly(Map.of(cell, value)).check(before, after);
+        if (branch.equals(MAIN)) {
+            history.add(step, User.ADMIN, outcome, after);
+        }
+    }
+
+    /** Makes free JSON of a text. A secret is sealed anew by that. */
+    void widen(Step step) {
+        String field = step.choose("field", List.of("pw", "vlan"));
+        log(step, "revtree migrate --schema widened-" + field + ".proto");
+        Values before = product.plain(MAIN);
+        Schema stored = product.root().at(MAIN).schema();
+        SchemaDraft draft = new SchemaDraft(stored);
+        draft.widen(
+                stored.typesOf("/sites/*/devs/*").get(0).findFieldByName(field), InferredType.of(InferredType.VALUE));
+        product.migrate(MAIN, Migration.to(Schema.of(draft.files(), "Net")), true);
+        withOwnSchema.add(MAIN);
+        Intent.exactly(Map.of()).check(before, product.plain(MAIN));
+        history.migrated();
+    }
+
     void migrate(Step step) {
         String branch = step.chance("branch", 25) ? step.team().branch() : MAIN;
         List<String> left = new ArrayList<>(Cell.REMOVABLE_FIELDS);
@@ -147,7 +193,7 @@ final class AdminCommands {
                     namedOnMain.add(migration.named(name));
                 }
             } else {
-                product.migrate(branch, migration);
+                product.migrate(branch, migration, false);
             }
         } finally {
             if (pauses) {

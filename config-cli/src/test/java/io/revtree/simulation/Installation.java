@@ -232,9 +232,9 @@ final class Installation implements AutoCloseable {
     }
 
     /** Migrates a branch from another process. */
-    void migrate(String branch, Migration migration) {
-        try (ConfigRoot other =
-                ConfigRoot.builder(store).clock(clock).branch(branch).load()) {
+    void migrate(String branch, Migration migration, boolean hasKey) {
+        var settings = ConfigRoot.builder(store).clock(clock).branch(branch);
+        try (ConfigRoot other = (hasKey ? settings.keyring(keyring) : settings).load()) {
             other.migrate(migration);
         }
     }

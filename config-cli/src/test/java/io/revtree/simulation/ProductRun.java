@@ -225,11 +225,16 @@ final class ProductRun {
             case CHANGE_SCHEMA -> admin.changeSchema(step);
             case MIGRATE -> admin.migrate(step);
             case RELEASE -> admin.release(step);
+            case EXTEND -> admin.extend(step);
+            case WIDEN -> admin.widen(step);
             case REKEY -> admin.rekey(step);
             case PRUNE -> admin.prune(step);
             case PAUSE -> admin.pause(step);
             case DISCONNECT -> admin.disconnect(step);
-            case RESUME -> admin.resume(step);
+            case RESUME -> {
+                hosts.switchForm();
+                admin.resume(step);
+            }
             case SET_ALL -> tree.setAll(step);
             case ROLL_OUT -> {
                 hosts.stage(step);

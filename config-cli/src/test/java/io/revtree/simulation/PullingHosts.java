@@ -39,6 +39,7 @@ final class PullingHosts {
     private final HarmedDevices harmed = new HarmedDevices();
     private final Predicate<String> isReachable;
     private boolean isOn;
+    private boolean isNative;
 
     PullingHosts(Installation product, Scheduler scheduler, Predicate<String> isReachable) {
         this.isReachable = isReachable;
@@ -55,6 +56,13 @@ final class PullingHosts {
         if (isOn && product.root().reconcilers().status(PULL).rollouts() == null) {
             register(pull -> pull.waves("1").soak(Duration.ofSeconds(1)).waveTimeout(Duration.ofSeconds(7)));
             harmed.watchAfter(step);
+        }
+    }
+
+    void switchForm() {
+        if (isOn) {
+            isNative = !isNative;
+            register(pull -> pull.nativeForm(isNative));
         }
     }
 

@@ -35,7 +35,7 @@ final class TreeCommands {
         this.calls = calls;
     }
 
-    static Write assignment(Cell cell, String value) {
+    static Write.Edits assignment(Cell cell, String value) {
         return Write.Edits.of(new Edit.Update(cell.path(), new Patch.Assigned(List.of(cell.field() + "=" + value))));
     }
 

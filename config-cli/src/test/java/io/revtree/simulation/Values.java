@@ -1,6 +1,7 @@
 package io.revtree.simulation;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import java.util.HashSet;
@@ -44,13 +45,18 @@ record Values(SortedMap<Cell, String> cells) {
                     collect(path + "/" + field.getName() + "/" + text(child, "name"), child, isWhole, cells);
                 }
             } else {
-                cells.put(new Cell(path, field.getName()), (String) value);
+                cells.put(new Cell(path, field.getName()), textOf(value));
             }
         });
     }
 
     static String text(Message node, String field) {
-        return (String) node.getField(node.getDescriptorForType().findFieldByName(field));
+        return textOf(node.getField(node.getDescriptorForType().findFieldByName(field)));
+    }
+
+    /** A migration may have widened a text to free JSON. */
+    private static String textOf(Object value) {
+        return value instanceof Message free ? text(free, "string_value") : (String) value;
     }
 
     String get(Cell cell) {
@@ -106,8 +112,15 @@ record Values(SortedMap<Cell, String> cells) {
     Message message(String path, Descriptor type) {
         Message.Builder node = DynamicMessage.newBuilder(type);
         within(path).cells.forEach((cell, value) -> {
-            if (type.findFieldByName(cell.field()) != null) {
-                node.setField(type.findFieldByName(cell.field()), value);
+            FieldDescriptor field = type.findFieldByName(cell.field());
+            if (field != null) {
+                node.setField(
+                        field,
+                        field.getType() == FieldDescriptor.Type.STRING
+                                ? value
+                                : DynamicMessage.newBuilder(field.getMessageType())
+                                        .setField(field.getMessageType().findFieldByName("string_value"), value)
+                                        .build());
             }
         });
         return node.build();
