@@ -261,4 +261,56 @@ class InferExtendTest {
         assertThat(shell.attempt("revtree plan later/config").err())
                 .containsSubsequence("did you mean mtu", "infer --extend");
     }
+
+    @Test
+    void anImportWithoutTheOptionNamesTheValuesThatItChanges() {
+        file("in/a.yaml", "{port: '80', n: 1, flag: true, ver: 3.9, sudo: x, logs: [a], ip: 10.0.0.1}");
+        shell.adopt("in");
+        assertThat(shell.run("revtree import in /in").err()).doesNotContain("type");
+        file("in/b.yaml", "{port: 80, n: '2', flag: 'no', ver: 3.10, sudo: null, logs: [], ip: 10.0.0.2}");
+
+        assertThat(shell.run("revtree import in /in").err())
+                .containsSubsequence(".flag", ".logs", ".n,", ".port", ".sudo", ".ver", "--extend")
+                .doesNotContain(".ip");
+    }
+
+    @Test
+    void aTemplateBesideBoolsTurnsNoneIntoAText() {
+        file("in/a.yaml", "{reboot: no, languages: [en, no]}");
+        shell.adopt("in");
+        file("in/b.yaml", "reboot: '{{ x }}'");
+        file("in/c.yaml", "reboot: {now: [on, 'on']}");
+        shell.extend("in");
+
+        assertNative("/in/a", "{reboot: false, languages: [en, 'no']}");
+        assertNative("/in/c", "{reboot: {now: [true, 'on']}}");
+    }
+
+    @Test
+    void aTableComesBackWithItsPasswordsAndTellsOfAnEmptiedCell() {
+        String table = "host,pw,vlan\nsw1,hunter2,10\n";
+        file("t.csv", table);
+        shell.adopt("t.csv");
+        file("t.csv", "host,vlan\nsw1,\n");
+
+        assertThat(shell.run("revtree import t.csv /t").err()).contains("vlan is empty, and keeps");
+        assertThat(shell.run("revtree find '/t/*' --format csv --native").out())
+                .startsWith("host,pw,vlan")
+                .doesNotContain("hunter2");
+        assertThat(shell.run("revtree find '/t/*' --format csv --native --reveal --key-file net.key")
+                        .out())
+                .isEqualTo(table);
+    }
+
+    @Test
+    void secretsWithinTextsAreSealedAndOtherLossesAreListed() {
+        file(
+                "in/a.yaml",
+                "#cloud-config\n{conf: 'PrivateKey = hunter2', dsn: 'app:hunter2@tcp(db)/x', password: '{{ vault }}'}");
+
+        assertThat(shell.adopt("in").err())
+                .containsPattern("not kept:\n.*a.yaml")
+                .containsPattern("may follow:\n.* password");
+        assertThat(shell.run("revtree export").out()).doesNotContain("hunter2");
+    }
 }

@@ -246,9 +246,15 @@ final class DataShape {
 
     /** Returns whether free JSON refuses a value here or further inside. */
     boolean needsQuotes() {
-        return hasWithin(ValueTrait.AMBIGUOUS)
-                || hasWithin(ValueTrait.BOOL_WORD)
-                || hasWithin(ValueTrait.BEYOND_DOUBLE);
+        return hasWithin(ValueTrait.AMBIGUOUS) || hasWithin(ValueTrait.BEYOND_DOUBLE);
+    }
+
+    /** Returns whether a yes or a no is more likely one text among others, as in a list of languages. */
+    boolean hasBoolWordsAsTexts() {
+        return has(ValueTrait.TEXT)
+                && has(ValueTrait.BOOL_WORD)
+                && !has(ValueTrait.BOOL_LITERAL)
+                && !has(ValueTrait.PUBLIC);
     }
 
     /** Returns whether a double, or free JSON, would write a number here or further inside otherwise. */

@@ -8,9 +8,11 @@ import java.util.stream.Stream;
 enum InferenceNote {
     SKIPPED("skipped, as neither YAML, JSON nor CSV"),
     TABLE("guesses about tables"),
+    MARKUP("files with a first line such as #cloud-config or with the tag !!binary, which are not kept"),
     ADDED_KEY("keys that are added from the names of the files, and that the native form leaves out"),
     KEY("guessed keys, by which the rows are sorted; choose others with --key, or none to keep the order"),
-    NO_KEY("containers without a key, whose children are addressed by position"),
+    NO_KEY(
+            "containers without a key, since no few columns are unique and filled in each row; a later table can name their rows only by position"),
     MERGE_KEY("guessed merge keys; choose others with --key"),
     MAP("maps, whose entries lose their order; name others with --map-at"),
     NEW_FIELD("new fields"),
@@ -20,13 +22,16 @@ enum InferenceNote {
     MIXED("mixed types, nulls, empty and nested collections, which stay free JSON, whose names lose their order"),
     UNKNOWN("places with nothing but nulls and empty collections, which stay free JSON"),
     DROPPED("nulls and empty collections that an export leaves out"),
-    AS_BOOL("yes, no, on and off that become true and false; if they are texts, make the field a string"),
+    AS_BOOL(
+            "yes, no, on, off and other spellings that become true and false; if they are texts, put them into quotes, or make the field a string"),
     AS_TEXT("values that become texts as they are written, since some are too long or ambiguous in YAML"
             + " (yes/no, leading zeros); for another type, write true, false or plain numbers"),
     RESPELLED(
             "numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
     SECRET(
             "likely secrets, marked with (revtree.secret); look for others before the import, and correct with --secret and --no-secret"),
+    SPARED(
+            "names of secrets with only references or public keys, which stay plain; give --secret if real ones may follow"),
     NEEDS_QUOTES("free JSON that import refuses until its ambiguous values and very long numbers have quotes"),
     RENAMED_KEY("keys that a migration must rename, since a file uses their name otherwise"),
     MIGRATION("stored fields that need a migration"),
@@ -41,7 +46,7 @@ enum InferenceNote {
     /** Returns the findings about single values that a type refuses or changes. */
     static Stream<InferenceNote> ofValues(DataShape values, InferredType type) {
         Map<InferenceNote, Boolean> applies = Map.of(
-                AS_BOOL, type.item().equals("bool") && values.has(ValueTrait.BOOL_WORD),
+                AS_BOOL, (type.item().equals("bool") || type.isFree()) && values.hasWithin(ValueTrait.BOOL_WORD),
                 AS_TEXT, type.item().equals("string") && !values.hasAtMost(ValueTrait.TEXT),
                 RESPELLED,
                         type.item().equals(InferredType.DOUBLE_VALUE)

@@ -69,6 +69,7 @@ final class InputScan {
             }
         }
         reader.refuseErrors("the input", "no schema was inferred");
+        reader.withMarkup().forEach(file -> notes.accept(InferenceNote.MARKUP, file));
         if (children.isEmpty()) {
             throw new CommandFault("no .yaml, .yml, .json or .csv file was found; give the directory that has them");
         }

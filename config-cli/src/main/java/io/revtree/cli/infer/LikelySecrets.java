@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
     private static final Pattern SECRET = Pattern.compile(
-            "(password|passwd|passphrase|passcode|secret|token|credential|psk|(?<!by|com|sur|multi|over)pass|pwd?"
+            "(password|passwd|passphrase|passcode|secret|token|cred(ential)?|master_?auth|psk|(?<!by|com|sur|multi|over)pass|pwd?"
                     + "|(^|_)pin|^(proxy_|http_)?authorization"
-                    + "|(api|app|access|account|admin|auth|authentication|client|data|deploy|encryption|hmac|integration|jwt|licen[cs]e|master|md5"
-                    + "|ntp|pass|priv|private|radius|routing|secret|server|service|session|shared|signing|ssh|ssl|tacacs|tls|user|wep|wifi|wireless|wlan|wpa)_?key"
+                    + "|(api|app|access|account|activation|admin|auth|authentication|client|data|deploy|encryption|hmac|integration|jwt|licen[cs]e|master|md5"
+                    + "|ntp|pass|priv|private|radius|registration|routing|secret|server|service|session|shared|signing|ssh|ssl|tacacs|tls|user|wep|wifi|wireless|wlan|wpa)_?key"
                     + "|web_?hook_ur[il]|slack_(api_)?url|key_(string|value)|key_?(file)?_content|(snmp|ro|rw|read|write)_community|community_string)"
                     + "s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
 
@@ -113,6 +113,8 @@ final class LikelySecrets {
                 shape.has(ValueTrait.PUBLIC) && !shape.has(ValueTrait.WORDS) && !shape.has(ValueTrait.OPAQUE);
         if (shape.kinds().isEmpty() || (shape.has(ValueTrait.TEXT) && !isPublic) || hasNumbers(shape)) {
             shape.traits.add(ValueTrait.SECRET);
+        } else if (isPublic) {
+            shape.traits.add(ValueTrait.SPARED);
         }
         shape.items().forEach(LikelySecrets::markScalars);
     }

@@ -133,6 +133,8 @@ final class SchemaInference {
         if (type.isSecret()) {
             options.setExtension(RulesProto.secret, true);
             notes.accept(InferenceNote.SECRET, place.path());
+        } else if (shape.has(ValueTrait.SPARED)) {
+            notes.accept(InferenceNote.SPARED, place.path());
         }
         if (guesses.staysPlain(place, type)) {
             options.setExtension(Options.notSecret, true);
@@ -250,7 +252,9 @@ final class SchemaInference {
             }
             return shape.has(ValueTrait.BEYOND_INT32) ? "int64" : "int32";
         }
-        if (shape.needsQuotes() || (shape.has(ValueTrait.SECRET) && shape.losesSpellingInDouble())) {
+        if (shape.needsQuotes()
+                || shape.hasBoolWordsAsTexts()
+                || (shape.has(ValueTrait.SECRET) && shape.losesSpellingInDouble())) {
 
             return "string";
         }

@@ -7,9 +7,10 @@ import java.util.regex.Pattern;
 final class SecretTexts {
     /** A variable, an option or a parameter, as in {@code DB_PASSWORD=x} and {@code ?user=u&password=x}. */
     private static final Pattern ASSIGNMENT =
-            Pattern.compile("(?<![\\w.${-])([\\w.-]{2,100}+)=[\"']?+(?=([^\\s&;\"']{1,200}+))");
+            Pattern.compile("(?<![\\w.${-])([\\w.-]{2,100}+)(?: = |=)[\"']?+(?=([^\\s&;\"']{1,200}+))");
 
-    private static final Pattern URL_PASSWORD = Pattern.compile("://[^/:@\\s]*+:([^/@\\s]++)@");
+    private static final Pattern URL_PASSWORD =
+            Pattern.compile("(?:://|^(?=[^@\\s]++@(?:tcp|unix)\\())[^/:@\\s]*+:([^/@\\s]++)@");
     private static final Pattern WEBHOOK =
             Pattern.compile("https?://(hooks\\.[^/\\s]++|[^/\\s]++(/api)?/(hooks|webhooks|webhookb2))/\\w");
 
@@ -70,7 +71,7 @@ final class SecretTexts {
                                 .matcher(text)
                                 .results()
                                 .anyMatch(found -> isSecretVariable(found.group(1), found.group(2))))
-                || (text.contains("://")
+                || ((text.contains("://") || text.contains("@"))
                         && (WEBHOOK.matcher(text).find()
                                 || URL_PASSWORD.matcher(text).results().anyMatch(found -> !isPublic(found.group(1)))));
     }

@@ -107,6 +107,9 @@ final class TableShape {
             column.traits.add(ValueTrait.TEXT);
         } else if (cells.stream().allMatch(cell -> cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false"))) {
             column.traits.add(ValueTrait.BOOL);
+            if (!Set.of("true", "false").containsAll(cells)) {
+                column.traits.add(ValueTrait.BOOL_WORD);
+            }
         } else {
             for (String cell : cells) {
                 ValueTrait.collect(

@@ -20,8 +20,10 @@ enum ValueTrait {
     AMBIGUOUS,
     NULL,
 
-    /** A bool of YAML 1.1, such as {@code yes}, which free JSON refuses. */
+    /** A bool of YAML 1.1, such as {@code yes}. */
     BOOL_WORD,
+    /** A bool that is written as true or false. */
+    BOOL_LITERAL,
     EMPTY,
     INTEGER,
     FRACTION,
@@ -53,6 +55,8 @@ enum ValueTrait {
     WORDS,
     /** A text that is neither empty, {@link #PUBLIC} nor {@link #WORDS}. */
     OPAQUE,
+    /** A place with the name of a secret that has only {@link #PUBLIC} texts. */
+    SPARED,
     /** An object whose members have been searched for secrets. */
     JUDGED,
     /** A value that is a likely secret, whatever its name. */
@@ -91,7 +95,7 @@ enum ValueTrait {
         if (!(value instanceof JsonPrimitive typed)) {
             traits.add(NULL);
         } else if (typed.isBoolean()) {
-            traits.add(BOOL);
+            traits.addAll(Set.of(BOOL, BOOL_LITERAL));
         } else if (typed.isNumber()) {
             traits.addAll(ofNumber(typed.getAsString()));
             if (typed.getAsString().startsWith("-")) {

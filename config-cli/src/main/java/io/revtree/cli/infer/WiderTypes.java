@@ -21,7 +21,7 @@ enum WiderTypes {
     /** The cells that an import reads into a stored field, although a new column of them would be a text. */
     private static final Map<FieldDescriptor.JavaType, String> READABLE_CELLS = Map.of(
             FieldDescriptor.JavaType.BOOLEAN,
-            "true|false|yes|no|0|1",
+            "true|false|yes|no",
             FieldDescriptor.JavaType.INT,
             "0|[1-9]\\d{0,8}",
             FieldDescriptor.JavaType.LONG,
@@ -94,7 +94,10 @@ enum WiderTypes {
             case MESSAGE, ENUM, BYTE_STRING -> type; // the owner's choice, whose values the import judges
             case STRING ->
                 shape.hasAtMost(ValueTrait.TEXT)
-                                || (shape.isScalar() && (!isExactFor(shape) || shape.losesSpellingInDouble()))
+                                || (shape.isScalar()
+                                        && (!isExactFor(shape)
+                                                || shape.hasBoolWordsAsTexts()
+                                                || shape.losesSpellingInDouble()))
                         ? type
                         : mixed(shape);
             case BOOLEAN -> reads(shape, ValueTrait.BOOL) ? type : mixed(shape);

@@ -105,6 +105,7 @@ public final class ImportCommand extends CommitCommand {
     @Mixin
     private ExtendOptions extension = new ExtendOptions();
 
+    private final AlteredValues altered = new AlteredValues();
     private @Nullable ImportInput input;
     private List<String> secretWarnings = List.of();
 
@@ -195,26 +196,31 @@ public final class ImportCommand extends CommitCommand {
     /** Writes the input, and tells of its secrets that are not sealed. */
     private Outcome put(ImportInput given, String place, ImportTarget target) {
         Schema schema = target.state().schema();
-        return given.put(place, new ImportTarget(target.state(), target.codec(), edits -> {
-            // The search runs beside the commit, so that a large import does not wait for it.
-            CompletableFuture<List<String>> unmarked = CompletableFuture.supplyAsync(
-                    () -> extension.isGiven() ? List.of() : UnmarkedSecrets.warnings(edits, schema));
-            try {
-                Outcome outcome = target.write(edits);
-                secretWarnings = unmarked.exceptionally(
-                                fault -> List.of("the input could not be searched for unmarked secrets"))
-                        .join();
-                return outcome;
-            } catch (ConfigException e) {
-                // A server reports such a refusal as one of unfit input.
-                if (e instanceof SecretException
-                        || (e instanceof RequestException refusal
-                                && refusal.reason() == RequestException.Reason.UNFIT)) {
-                    UnsealableValues.refuseAny(edits, schema, given, terminal());
-                }
-                throw e;
-            }
-        }));
+        return given.put(
+                place,
+                new ImportTarget(
+                        target.state(),
+                        extension.isGiven() ? target.codec() : target.codec().noting(altered),
+                        edits -> {
+                            // The search runs beside the commit, so that a large import does not wait for it.
+                            CompletableFuture<List<String>> unmarked = CompletableFuture.supplyAsync(
+                                    () -> extension.isGiven() ? List.of() : UnmarkedSecrets.warnings(edits, schema));
+                            try {
+                                Outcome outcome = target.write(edits);
+                                secretWarnings = unmarked.exceptionally(fault ->
+                                                List.of("the input could not be searched for unmarked secrets"))
+                                        .join();
+                                return outcome;
+                            } catch (ConfigException e) {
+                                // A server reports such a refusal as one of unfit input.
+                                if (e instanceof SecretException
+                                        || (e instanceof RequestException refusal
+                                                && refusal.reason() == RequestException.Reason.UNFIT)) {
+                                    UnsealableValues.refuseAny(edits, schema, given, terminal());
+                                }
+                                throw e;
+                            }
+                        }));
     }
 
     private ImportInput read() {
@@ -271,6 +277,7 @@ public final class ImportCommand extends CommitCommand {
                 ? List.of()
                 : Stream.of(
                                 secretWarnings,
+                                altered.warnings(),
                                 Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides),
                                 input instanceof TableInput
                                         ? List.<String>of()

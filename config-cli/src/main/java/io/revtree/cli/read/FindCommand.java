@@ -4,6 +4,7 @@ import io.revtree.FoundNode;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.NodeReader;
 import io.revtree.service.TextMatches;
 import io.revtree.service.TreeState;
 import io.revtree.service.request.Search;
@@ -11,6 +12,7 @@ import io.revtree.service.request.TextSearch;
 import io.revtree.service.table.TableExport;
 import io.revtree.service.text.Text;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  revtree find '/listeners/*' 'routes[*].cluster=web'",
             "  revtree find --text 07-11 /devices"
         })
-public final class FindCommand extends ReadCommand {
+public final class FindCommand extends RevealingCommand {
 
     private static final int MATCHES_AT_ONCE = 1_000;
 
@@ -84,13 +86,13 @@ public final class FindCommand extends ReadCommand {
     private NativeOption form = new NativeOption();
 
     @Override
-    void read(TreeConnection tree, TreeState state, Output out) {
+    void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
         boolean isTable = format != null || !columns.isEmpty();
         if (isTable && (text != null || (format != null && !format.equalsIgnoreCase("csv")))) {
             throw usage("the only format is csv, for a PATTERN without --text");
         }
-        if (form.isGiven() && text != null) {
-            throw usage("--text prints no nodes; leave out --native");
+        if ((form.isGiven() || reveals()) && text != null) {
+            throw usage("--text prints no nodes; leave out --native and --reveal");
         }
         if (text != null) {
             if (!arguments.isEmpty() || (pattern != null && pattern.contains("*"))) {
@@ -104,9 +106,12 @@ public final class FindCommand extends ReadCommand {
             throw usage("give a PATTERN such as '/**', or --text TEXT");
         }
         Search search = new Search(pattern, arguments, null);
+        UnaryOperator<FoundNode> shown =
+                node -> reveals() ? new FoundNode(node.path(), content.get(node.path(), 0)) : node;
         if (isTable) {
             new TableExport(state, pattern, columns, form.isGiven(), () -> state.find(search))
                     .write(
+                            shown,
                             terminal().interactive()
                                     ? row -> out.line(Text.plain(row).stripTrailing())
                                     : out::exact);
@@ -114,7 +119,7 @@ public final class FindCommand extends ReadCommand {
         }
         JsonCodec codec = form.codec(tree, 0).asFile(false);
         try (Stream<FoundNode> nodes = state.find(search)) {
-            nodes.forEach(node -> out.line(node.path() + "\t" + codec.line(node.message())));
+            nodes.map(shown).forEach(node -> out.line(node.path() + "\t" + codec.line(node.message())));
         }
     }
 

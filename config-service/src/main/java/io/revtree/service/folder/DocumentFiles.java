@@ -18,11 +18,13 @@ import io.revtree.service.yaml.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,10 @@ import java.util.stream.Stream;
  * all files. They quote no value, since the files can have secrets that no schema marks yet. Not thread-safe.
  */
 public final class DocumentFiles {
+    /** A comment that tells a program the kind of its file. */
+    private static final Pattern DIRECTIVE = Pattern.compile("#(!|[a-z]++-[a-z-]++\\s*\\n|# template:)");
+
+    private final List<String> withMarkup = new ArrayList<>();
     private final InputFaults faults = new InputFaults();
     private final InputListener listener;
     private final Runnable progress;
@@ -118,6 +124,9 @@ public final class DocumentFiles {
         String name = file.toString();
         try {
             String text = TextInput.read(file);
+            if (text.contains("!!binary") || DIRECTIVE.matcher(text).lookingAt()) {
+                withMarkup.add(name);
+            }
             reader.accept((text.isBlank() ? Format.YAML : Format.ofFile(name)).source(text));
         } catch (InvalidJsonException e) {
             faults.add(name, e.unquoted());
@@ -127,6 +136,11 @@ public final class DocumentFiles {
             faults.add(name, "it cannot be read: " + Text.reason(e));
         }
         progress.run();
+    }
+
+    /** Returns the files that were read with a comment or a tag which their program may need, and which is no part of their data. */
+    public List<String> withMarkup() {
+        return withMarkup;
     }
 
     /** Returns whether a file has a member for which its type has no field. */

@@ -3,6 +3,7 @@ package io.revtree.service.table;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Schema;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.Patch;
 import io.revtree.service.value.MaskedValues;
@@ -46,6 +47,9 @@ final class RowValues {
      */
     void set(TableColumn column, String cell) {
         if (cell.isEmpty()) {
+            if (keepsValue(column)) {
+                doubts.put(column, "is empty, and keeps its stored value; set PATH FIELD=null clears that");
+            }
             return;
         }
         NestedValue place = NodeValues.checked(() -> before.toEdit(column.field()));
@@ -80,6 +84,17 @@ final class RowValues {
         }
     }
 
+    /** The tables of a schema with plain spelling are whole files, in which an empty cell is seldom meant as "unchanged". */
+    private boolean keepsValue(TableColumn column) {
+        FieldDescriptor field =
+                node.getDescriptorForType().findFieldByName(column.field().toString());
+        return field != null
+                && !field.isRepeated()
+                && node.hasField(field)
+                && !"".equals(node.getField(field))
+                && FileForm.hasPlainSpelling(field.getFile());
+    }
+
     private List<FieldDescriptor> outermost(NestedValue place) {
         return MaskedValues.maskPaths(place).stream()
                 .map(path -> node.getDescriptorForType().findFieldByName(path.split("\\.", 2)[0]))
@@ -103,7 +118,7 @@ final class RowValues {
         return node.buildPartial();
     }
 
-    /** Returns the warnings about the cells that have changed a value. */
+    /** Returns the warnings about cells whose effect may not be meant. */
     Map<TableColumn, String> doubts() {
         return doubts;
     }

@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,7 @@ public final class TableExport {
      * Checks the columns of a table.
      *
      * @param given field paths, or {@code _path}; none for {@link #identity} and all fields that a node has set, except secrets
-     * @param isNative whether the columns, if none are given, are all fields in the order of the schema, as an imported table had them
+     * @param isNative whether the columns, if none are given, are all fields, secret ones too, in the order of the schema, as an imported table had them
      * @param nodes returns the rows; it is called twice if no columns are given
      * @throws io.revtree.service.request.RequestException if no node of the pattern can have a column
      */
@@ -135,7 +136,7 @@ public final class TableExport {
             }
         }
         values.forEach((field, value) -> {
-            if (schema.isSecret(field) || field.isExtension()) {
+            if ((schema.isSecret(field) && !isNative) || field.isExtension()) {
                 return;
             }
             int[] position = Arrays.copyOf(above, above.length + 1);
@@ -150,6 +151,11 @@ public final class TableExport {
 
     /** Passes on the header and each row, with its line feed. */
     public void write(Consumer<String> out) {
+        write(UnaryOperator.identity(), out);
+    }
+
+    /** Does the same with another content for each row, such as that with its plain secrets. */
+    public void write(UnaryOperator<FoundNode> shown, Consumer<String> out) {
         StringWriter line = new StringWriter();
         CsvWriter csv = CsvWriter.builder()
                 .lineDelimiter(LineDelimiter.LF)
@@ -163,7 +169,7 @@ public final class TableExport {
         };
         try (Stream<FoundNode> all = nodes.get()) {
             row.accept(headings.stream().map(Cells::guarded).toList());
-            all.map(this::cells).forEachOrdered(row);
+            all.map(shown).map(this::cells).forEachOrdered(row);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ public final class JsonCodec {
     private final Function<Descriptor, Set<String>> secrets;
 
     private final JsonForm form;
+    private final @Nullable Consumer<FieldDescriptor> altered;
 
     /**
      * Creates a codec for the messages of a schema.
@@ -64,9 +66,15 @@ public final class JsonCodec {
         types = type -> only;
         secrets = type -> Set.of();
         form = JsonForm.STANDARD;
+        altered = null;
     }
 
-    private JsonCodec(Function<Descriptor, JsonTypes> types, Function<Descriptor, Set<String>> secrets, JsonForm form) {
+    private JsonCodec(
+            Function<Descriptor, JsonTypes> types,
+            Function<Descriptor, Set<String>> secrets,
+            JsonForm form,
+            @Nullable Consumer<FieldDescriptor> altered) {
+        this.altered = altered;
         this.form = form;
         this.types = types;
         this.secrets = secrets;
@@ -79,7 +87,17 @@ public final class JsonCodec {
      * @return the codec
      */
     public JsonCodec withSecrets(Function<Descriptor, Set<String>> secretsOf) {
-        return new JsonCodec(types, secretsOf, form);
+        return new JsonCodec(types, secretsOf, form, altered);
+    }
+
+    /**
+     * Returns a codec that tells where it reads a value which the native form would not give back, such as a null or a number for a text.
+     *
+     * @param listener gets the field, if that has plain spelling
+     * @return the codec
+     */
+    public JsonCodec noting(Consumer<FieldDescriptor> listener) {
+        return new JsonCodec(types, secrets, form, listener);
     }
 
     /**
@@ -99,7 +117,7 @@ public final class JsonCodec {
      * @return the codec
      */
     public JsonCodec nativeForm(int levels, Predicate<FieldDescriptor> holdsChildren) {
-        return new JsonCodec(types, secrets, new JsonForm(false, true, true, levels, holdsChildren));
+        return new JsonCodec(types, secrets, new JsonForm(false, true, true, levels, holdsChildren), altered);
     }
 
     /**
@@ -109,7 +127,7 @@ public final class JsonCodec {
      * @return the codec
      */
     public JsonCodec asFile(boolean isFile) {
-        return new JsonCodec(types, secrets, form.file(isFile));
+        return new JsonCodec(types, secrets, form.file(isFile), altered);
     }
 
     /**
@@ -146,7 +164,8 @@ public final class JsonCodec {
                             rootOf.apply(schema), root -> new JsonTypes(root, othersOf.apply(schema)));
                 },
                 type -> Set.of(),
-                JsonForm.STANDARD);
+                JsonForm.STANDARD,
+                null);
     }
 
     /**
@@ -405,7 +424,7 @@ public final class JsonCodec {
             BiFunction<MessageReader, JsonElement, T> read) {
         JsonElement element = parse(source, type);
         try {
-            return read.apply(new MessageReader(types.apply(type), source, whole), element);
+            return read.apply(new MessageReader(types.apply(type), source, whole).noting(altered), element);
         } catch (UnfitJsonException e) {
             UnfitJsonException inText = e.below(source.place());
             InvalidJsonException fault = InvalidJsonException.of(inText, source.positionOf(inText.place()), name);

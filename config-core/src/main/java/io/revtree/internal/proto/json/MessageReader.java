@@ -3,6 +3,7 @@ package io.revtree.internal.proto.json;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -15,6 +16,7 @@ import com.google.protobuf.UnknownFieldSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class MessageReader {
     private final JsonTypes types;
     private final JsonSource source;
     private final boolean whole;
+    private @Nullable Consumer<FieldDescriptor> altered;
 
     /**
      * Creates a reader for the elements of a text.
@@ -40,6 +43,18 @@ final class MessageReader {
         this.types = types;
         this.source = source;
         this.whole = whole;
+    }
+
+    /** See {@link JsonCodec#noting}. */
+    MessageReader noting(@Nullable Consumer<FieldDescriptor> listener) {
+        altered = listener;
+        return this;
+    }
+
+    private void noteAltered(FieldDescriptor field) {
+        if (altered != null && FileForm.hasPlainSpelling(field.getFile())) {
+            altered.accept(field);
+        }
     }
 
     Message read(JsonElement json, Descriptor type) {
@@ -196,7 +211,12 @@ final class MessageReader {
 
     private void mergeField(FieldDescriptor field, JsonElement json, Message.Builder message) {
         if (clears(field, json)) {
+            noteAltered(field);
             return;
+        }
+        if (field.isRepeated()
+                && (field.isMapField() ? object(json).isEmpty() : array(json).isEmpty())) {
+            noteAltered(field);
         }
         if (field.isMapField()) {
             mergeMap(field, object(json), message);
@@ -255,10 +275,17 @@ final class MessageReader {
             if (whole) {
                 NumberTexts.refuseLoss(field, json);
             }
+            if (altered != null && json instanceof JsonPrimitive scalar && PlainReading.alters(field, scalar)) {
+                noteAltered(field);
+            }
             return isNull(field, json) ? field.getEnumType().findValueByNumber(0) : Scalars.value(field, json);
         }
         Message.Builder within = owner.newBuilderForField(field);
-        merge(json, within);
+        merge(
+                whole && FreeJson.isTypeOf(field) && FileForm.hasPlainSpelling(field.getFile())
+                        ? PlainReading.withBools(json)
+                        : json,
+                within);
         return within.buildPartial();
     }
 

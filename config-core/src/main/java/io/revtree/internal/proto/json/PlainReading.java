@@ -1,0 +1,60 @@
+package io.revtree.internal.proto.json;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.regex.Pattern;
+
+/** The leniencies with which a file is read under {@code revtree.plain_spelling}. The native form then differs from that file. */
+final class PlainReading {
+
+    /** In capitals, NO is more likely a country. */
+    private static final Pattern YES = Pattern.compile("[Yy]es|[Oo]n");
+
+    private static final Pattern NO = Pattern.compile("[Nn]o|[Oo]ff");
+
+    private PlainReading() {}
+
+    /** Returns a copy of free JSON in which the bools of YAML 1.1 are true and false, as they are in a bool field. */
+    static JsonElement withBools(JsonElement json) {
+        if (json instanceof JsonObject object) {
+            JsonObject copy = new JsonObject();
+            object.asMap().forEach((name, member) -> copy.add(name, withBools(member)));
+            return copy;
+        }
+        if (json instanceof JsonArray list) {
+            JsonArray copy = new JsonArray();
+            list.forEach(element -> copy.add(withBools(element)));
+            return copy;
+        }
+        String word = json instanceof JsonPrimitive scalar && scalar.isNumber() ? scalar.getAsString() : "";
+        return YES.matcher(word).matches()
+                ? new JsonPrimitive(true)
+                : NO.matcher(word).matches() ? new JsonPrimitive(false) : json;
+    }
+
+    /** Returns whether a field stores a scalar with another type, or without a final zero. */
+    static boolean alters(FieldDescriptor field, JsonPrimitive json) {
+        return switch (field.getJavaType()) {
+            case STRING -> !json.isString() && mayBeLiteral(json.getAsString()) && !isText(json);
+            case INT, LONG, BOOLEAN -> json.isString();
+            case FLOAT, DOUBLE -> json.isString() || NumberTexts.hasFinalZero(json.getAsString());
+            case BYTE_STRING, ENUM, MESSAGE -> false;
+        };
+    }
+
+    /** Most texts without quotes need no closer look. */
+    private static boolean mayBeLiteral(String text) {
+        return text.length() <= "false".length() || !Character.isLetter(text.charAt(0));
+    }
+
+    private static boolean isText(JsonPrimitive json) {
+        try {
+            return UntypedScalar.typed(json) instanceof JsonPrimitive typed && typed.isString();
+        } catch (UnfitJsonException e) {
+            return false; // such as yes or 0644
+        }
+    }
+}
