@@ -131,7 +131,8 @@ public final class AgentCommand extends Subcommand {
                         ? null
                         : new WantedFile(outFile, mode == null ? null : mode.permissions(), this::log);
                 CallJournal journal = state == null || fallBack.isZero() ? null : new CallJournal(state);
-                LastCall last = new LastCall(isPattern, !command.isEmpty(), this::log)) {
+                LastCall last =
+                        new LastCall(name + " " + ConfigPath.parse(path), isPattern, !command.isEmpty(), this::log)) {
             if (state != null) {
                 String outPath = outFile == null
                         ? ""
@@ -140,6 +141,7 @@ public final class AgentCommand extends Subcommand {
                 last.keepIn(state, hashed(outPath).toString(), terminal().variable("STATE_DIRECTORY") != null);
             }
             if (file != null) {
+                last.keepBeside(file);
                 file.applyMode();
             }
             log("the agent of " + name + " has started for " + path);

@@ -68,10 +68,8 @@ final class AgentLoop {
 
     /** Runs until the clock stops it. A call that has begun is finished, and its report is tried once. */
     void run() throws IOException, InterruptedException {
-        JsonObject interrupted = driver.recover();
-        if (interrupted != null) {
-            log.accept(name(interrupted) + ": " + KILLED.output());
-            reload(interrupted);
+        if (driver.file() != null) {
+            recover(driver.file());
         }
         if (journal != null) {
             resume(journal);
@@ -79,6 +77,19 @@ final class AgentLoop {
         int failures = 0;
         while (!clock.stopsWithin(failures == 0 ? Duration.ZERO : pause(failures))) {
             failures = serve(failures);
+        }
+    }
+
+    /** Undoes the file of a call in which the agent was killed. */
+    private void recover(WantedFile file) throws IOException, InterruptedException {
+        JsonObject call = file.interruptedCall();
+        if (call != null && !file.isLost() && !file.hasTextOf(call)) {
+            keepEdited(call);
+        }
+        file.restore();
+        if (call != null && !file.isLost()) {
+            log.accept(name(call) + ": " + KILLED.output());
+            reload(call);
         }
     }
 
@@ -94,7 +105,7 @@ final class AgentLoop {
         // Without an acknowledged call, the next change would have no way back.
         poll = server.call(
                 driver.hasLostFile() || (journal != null && !journal.hasAcknowledged()),
-                last.statement(driver.digest(), driver.hasForeignFile()));
+                last.statement(driver.digest()));
         if (clock.stopsWithin(Duration.ZERO)) {
             wake();
         }
@@ -106,7 +117,7 @@ final class AgentLoop {
             if (answer.status() == 204 && clock.now().isAfter(asked.plus(PAUSE_FIRST))) {
                 if (driver.hasLostFile() && !hasToldOfLostFile) {
                     log.accept(
-                            "the file is missing, and no call comes; unless revtree status --pending shows a failure or a hold, check the path");
+                            "the file is missing, and no call has come yet; unless revtree status --pending shows a failure or a hold, check the path");
                 }
                 hasToldOfLostFile = driver.hasLostFile();
                 return 0;

@@ -9,14 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent's memory of its last call and of the file that this has left, which it states with each request. The agent works without a
- * folder for it, and then forgets both at its end. Not thread-safe.
+ * An agent's memory of its last call and of the file that this has left, which it states with each request. It is kept in the state
+ * folder, which may outlast the file, and beside the file, where a start from another environment finds it. Not thread-safe.
  */
 final class LastCall implements AutoCloseable {
     /** With a longer header, a proxy could refuse all further requests. */
@@ -26,17 +28,21 @@ final class LastCall implements AutoCloseable {
     private static final String NO_PROGRAM = "no program";
 
     private final String process = Long.toHexString(new SecureRandom().nextLong());
+    private final String target;
     private final boolean isOfPattern;
     private final boolean hasProgram;
     private final Consumer<String> log;
-    private @Nullable Path file;
+    private final List<Supplier<Path>> places = new ArrayList<>();
     private @Nullable FileChannel lock;
     private boolean isLasting;
     private AgentStatement name = AgentStatement.NONE;
     private String digest = "";
     private boolean hadProgram;
+    private boolean isForeign;
 
-    LastCall(boolean isOfPattern, boolean hasProgram, Consumer<String> log) {
+    /** @param target the reconciler and the path */
+    LastCall(String target, boolean isOfPattern, boolean hasProgram, Consumer<String> log) {
+        this.target = target;
         this.hasProgram = hasProgram;
         this.hadProgram = hasProgram;
         this.isOfPattern = isOfPattern;
@@ -54,32 +60,52 @@ final class LastCall implements AutoCloseable {
         try {
             Files.createDirectories(folder);
             lock = DurableFiles.lock(place);
-            file = place;
+            places.add(() -> place);
             isLasting = lasts && !isOfPattern;
-            if (Files.exists(place)) {
-                String[] lines =
-                        Files.readString(place, StandardCharsets.ISO_8859_1).split("\n", -1);
-                name = AgentStatement.parse(lines[0]);
-                digest = lines.length > 1 ? lines[1] : "";
-                hadProgram = !List.of(lines).contains(NO_PROGRAM);
-            }
-            logOtherOptions(folder, place);
+            read(place);
+            logOtherFile(folder, place);
         } catch (IOException e) {
             warn(DurableFiles.describe(e));
         } catch (CommandFault e) {
             warn("another agent uses " + place);
-        } catch (IllegalArgumentException e) {
-            log.accept(place + " is damaged, and the next call replaces it");
         }
     }
 
-    private void logOtherOptions(Path folder, Path own) throws IOException {
+    /** Does the same beside the file. That copy wins, since every agent of the file writes it. */
+    void keepBeside(WantedFile file) throws IOException {
+        places.add(file::memory);
+        isForeign = file.isForeign();
+        read(file.memory());
         if (hadProgram != hasProgram) {
             log.accept(
                     hasProgram
                             ? "the last call has run no program; revtree retry repeats it"
                             : "this start DROPS the program of the last call, so calls only write the file");
         }
+    }
+
+    private void read(Path place) throws IOException {
+        if (!Files.exists(place)) {
+            return;
+        }
+        String[] lines = new String(Files.readAllBytes(place), StandardCharsets.UTF_8).split("\n", 4);
+        try {
+            name = AgentStatement.parse(lines[0]);
+        } catch (IllegalArgumentException e) {
+            log.accept(place + " is damaged, and the next call replaces it");
+            return;
+        }
+        digest = lines.length > 1 ? lines[1] : "";
+        hadProgram = !List.of(lines).contains(NO_PROGRAM);
+        if (lines.length > 3 && !lines[3].equals(target)) {
+            log.accept("the file was last written for ANOTHER TARGET, " + lines[3]
+                    + "; if that is a slip, stop this agent before its first call");
+            name = AgentStatement.NONE;
+            isForeign = true;
+        }
+    }
+
+    private void logOtherFile(Path folder, Path own) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
             if (all.map(Path::toFile)
                     .anyMatch(other -> other.getName().startsWith(PREFIX)
@@ -90,24 +116,23 @@ final class LastCall implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns the statement of an agent whose file has a digest, which is empty without a file.
-     *
-     * @param isForeign whether the file was there before any agent
-     */
-    AgentStatement statement(String present, boolean isForeign) {
+    /** Returns the statement of an agent whose file has a digest, which is empty without a file. */
+    AgentStatement statement(String present) {
         return new AgentStatement(
                 name.number(),
                 name.commit(),
                 name.path(),
                 isOfPattern ? "" : process,
                 isLasting,
-                name.number() == 0 ? isForeign : !present.equals(digest) || hadProgram != hasProgram);
+                name.number() == 0
+                        ? isForeign
+                        : (digest.isEmpty() ? !present.isEmpty() : hasLeftOtherThan(present))
+                                || hadProgram != hasProgram);
     }
 
-    /** Returns whether the last call has ended with another digest of the file. */
+    /** Returns whether the last call has ended with another digest of the file. A first chgrp only extends the digest, and is no change. */
     boolean hasLeftOtherThan(String present) {
-        return !digest.isEmpty() && !digest.equals(present);
+        return !digest.isEmpty() && !present.startsWith(digest);
     }
 
     /** Notes a call before it has any effect. */
@@ -134,11 +159,13 @@ final class LastCall implements AutoCloseable {
     }
 
     private void save() {
-        if (file == null) {
-            return;
-        }
+        places.forEach(place -> save(place.get()));
+    }
+
+    private void save(Path file) {
         try {
-            DurableFiles.write(file, name.header() + "\n" + digest + "\n" + (hadProgram ? "" : NO_PROGRAM));
+            DurableFiles.write(
+                    file, name.header() + "\n" + digest + "\n" + (hadProgram ? "" : NO_PROGRAM) + "\n" + target);
         } catch (IOException e) {
             boolean unused = file.toFile().delete(); // an earlier call would look like a restored host
             warn(DurableFiles.describe(e));

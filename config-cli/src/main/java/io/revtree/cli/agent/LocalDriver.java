@@ -50,21 +50,6 @@ record LocalDriver(@Nullable WantedFile file, Runner program) {
         return file != null && file.isLost();
     }
 
-    boolean hasForeignFile() {
-        return file != null && file.isForeign();
-    }
-
-    /** Undoes the file of a call in which the agent was killed. Returns that call if it needs a {@link #reload}; otherwise null. */
-    @Nullable
-    JsonObject recover() throws IOException {
-        if (file == null) {
-            return null;
-        }
-        JsonObject call = file.interruptedCall();
-        file.restore();
-        return file.isLost() ? null : call;
-    }
-
     /** Makes a call. The file of a way back stays even after a failure, since the one before it has cut the line. */
     Outcome apply(JsonObject call, boolean isWayBack) throws InterruptedException {
         try {

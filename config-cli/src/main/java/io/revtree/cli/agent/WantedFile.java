@@ -8,6 +8,7 @@ import io.revtree.service.text.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
@@ -84,7 +86,7 @@ final class WantedFile implements AutoCloseable {
 
     /** Throws if a link was switched during a call, and leads to another content. */
     void checkLinks() throws IOException {
-        if (!resolve().equals(file) && !digest().equals(digest(file))) {
+        if (!resolve().equals(file) && !digest(named).equals(digest(file))) {
             throw new CommandFault("a link in " + named + " was switched during the call");
         }
     }
@@ -108,7 +110,7 @@ final class WantedFile implements AutoCloseable {
                 log.accept(named + " belongs to " + access.owners() + " instead of " + before.owners()
                         + ", and calls keep that; if its reader is locked out, run chown");
             }
-            if (access.equals(FileAccess.PRIVATE.withOwnersOf(DurableFiles.beside(file, "lock")))) {
+            if (access.equals(ownAccess())) {
                 DurableFiles.delete(note());
             } else if (!access.equals(FileAccess.read(note()))) {
                 DurableFiles.write(note(), access.text());
@@ -148,9 +150,27 @@ final class WantedFile implements AutoCloseable {
         return named.toFile().length() == 0;
     }
 
-    /** Returns the digest of the content that a reader finds under the name. */
+    /** Returns the digest of the content that a reader finds under the name, and then its owners unless they are the agent's own. */
     String digest() {
-        return digest(named);
+        try {
+            String owners = FileAccess.PRIVATE.withOwnersOf(named).owners();
+            return digest(named) + (owners.equals(ownAccess().owners()) ? "" : " " + owners);
+        } catch (IOException e) {
+            return "unreadable";
+        }
+    }
+
+    private FileAccess ownAccess() throws IOException {
+        return FileAccess.PRIVATE.withOwnersOf(DurableFiles.beside(file, "lock"));
+    }
+
+    /** Returns the place for a {@link LastCall}. */
+    Path memory() {
+        return DurableFiles.beside(file, "last");
+    }
+
+    boolean hasTextOf(JsonObject call) throws IOException {
+        return Arrays.equals(Files.readAllBytes(file), (text(call) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     private static String digest(Path path) {

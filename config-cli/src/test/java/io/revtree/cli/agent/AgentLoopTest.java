@@ -75,6 +75,7 @@ class AgentLoopTest {
     private volatile Instant now = Instant.EPOCH;
     private volatile Duration proxyTimeout = Duration.ZERO;
     private int number;
+    private String target = "web /hosts/a";
     private boolean hasProgram = true;
     private volatile boolean isCut;
     private volatile boolean isIdle;
@@ -207,8 +208,9 @@ class AgentLoopTest {
                 new CallRequest("web", "/hosts/a", FALL_BACK, false, true));
         try (WantedFile file = new WantedFile(out(), DurableFiles.PRIVATE, log::add);
                 CallJournal journal = new CallJournal(folder);
-                LastCall last = new LastCall(false, hasProgram, log::add)) {
+                LastCall last = new LastCall(target, false, hasProgram, log::add)) {
             last.keepIn(folder, "out", true);
+            last.keepBeside(file);
             LocalDriver driver = new LocalDriver(file, (input, timeout) -> {
                 JsonObject given = JsonParser.parseString(input).getAsJsonObject();
                 given.remove("commit");
@@ -402,6 +404,9 @@ class AgentLoopTest {
         assertThat(out()).hasContent("old");
         assertThat(reloads).map(input -> input.get("file").getAsString()).containsExactly("old");
         assertThat(DurableFiles.beside(out(), "call")).doesNotExist();
+        assertThat(DurableFiles.beside(out(), "edited"))
+                .as("a text that is not the call's")
+                .hasContent("7");
     }
 
     @Test
@@ -491,6 +496,7 @@ class AgentLoopTest {
         Files.writeString(out(), "edited");
         run();
         Files.writeString(folder.resolve("last-out"), "number=damaged");
+        Files.delete(DurableFiles.beside(out(), "last"));
         run();
 
         assertThat(statements)
@@ -506,5 +512,30 @@ class AgentLoopTest {
         run();
 
         assertThat(pauses).hasSizeGreaterThan(10).allMatch(pause -> pause.toSeconds() < 1);
+    }
+
+    @Test
+    void theFileKnowsItsLastCallAndItsTargetWithoutTheStateFolder() throws Exception {
+        call(() -> 0);
+        run();
+        Files.delete(folder.resolve("last-out"));
+        run();
+        target = "web /hosts/b";
+        run();
+
+        assertThat(statements)
+                .map(each -> each.number() + " " + each.hasChangedFile())
+                .containsExactly("0 false", "1 false", "1 false", "0 true");
+        assertThat(log).anyMatch(line -> line.contains("ANOTHER TARGET, web /hosts/a"));
+    }
+
+    @Test
+    void aLostGroupIsAChangeUnlikeAFirstOne() throws Exception {
+        try (LastCall last = new LastCall(target, false, true, log::add)) {
+            last.left("abc");
+            assertThat(last.hasLeftOtherThan("abc root:shop")).isFalse();
+            last.left("abc root:shop");
+            assertThat(last.hasLeftOtherThan("abc")).isTrue();
+        }
     }
 }
