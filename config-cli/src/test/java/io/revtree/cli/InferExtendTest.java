@@ -306,11 +306,31 @@ class InferExtendTest {
     void secretsWithinTextsAreSealedAndOtherLossesAreListed() {
         file(
                 "in/a.yaml",
-                "#cloud-config\n{conf: 'PrivateKey = hunter2', dsn: 'app:hunter2@tcp(db)/x', password: '{{ vault }}'}");
+                "#cloud-config\n{conf: 'PrivateKey = hunter2', dsn: 'app:hunter2@tcp(db)/x', args: [--password, hunter2], basic_auth_users: {al: hunter2}, password: '{{ vault }}'}");
 
         assertThat(shell.adopt("in").err())
                 .containsPattern("not kept:\n.*a.yaml")
                 .containsPattern("may follow:\n.* password");
         assertThat(shell.run("revtree export").out()).doesNotContain("hunter2");
     }
+
+@Test
+void aFolderWarnsAsAnImportDoesAndKeepsTheSchemaOfAnEditor() {
+file("in/a.yaml", "{$schema: s.json, mode: fast, env: {TZ: UTC}}");
+shell.adopt("in");
+shell.run("revtree export --dir later/config --split '/in/*'");
+shell.run("revtree plan later/config --exit-code");
+file("later/config/in/b.yaml", "{mode: false, env: {DB_PASSWORD: hunter2}}");
+
+for (String command : List.of("plan", "apply")) {
+assertThat(shell.run("revtree " + command + " later/config").err()).contains("change their type", ".mode", "likely secrets", "DB_PASSWORD"); } }
+
+@Test
+void aTableOfSettingsIsSealedAndAnAddedApostropheIsNoted() {
+file("t.csv", "setting,value,phone\ndb_password,hunter2,+4912\n");
+shell.adopt("t.csv");
+
+Result table = shell.run("revtree find '/t/*' --format csv --native");
+assertThat(table.out()).doesNotContain("hunter2");
+assertThat(table.err()).contains("an added '"); }
 }

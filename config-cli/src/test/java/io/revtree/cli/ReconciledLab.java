@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The fixture for tests of {@code reconcile}: real scripts, on a tree in memory that the test has open too. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set-up methods set the fields
 abstract class ReconciledLab {
 
     static final String PROTO = """

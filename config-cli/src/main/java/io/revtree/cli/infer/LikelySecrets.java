@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
     private static final Pattern SECRET = Pattern.compile(
-            "(password|passwd|passphrase|passcode|secret|token|cred(ential)?|master_?auth|psk|(?<!by|com|sur|multi|over)pass|pwd?"
-                    + "|(^|_)pin|^(proxy_|http_)?authorization"
+            "(passwor[dt]|passwd|passphrase|passcode|secret|token|cred(ential)?|master_?auth|psk|(?<!by|com|sur|multi|over)pass|pwd?"
+                    + "|(^|_)pin|^(proxy_|http_)?authorization|^cookie"
                     + "|(api|app|access|account|activation|admin|auth|authentication|client|data|deploy|encryption|hmac|integration|jwt|licen[cs]e|master|md5"
                     + "|ntp|pass|priv|private|radius|registration|routing|secret|server|service|session|shared|signing|ssh|ssl|tacacs|tls|user|wep|wifi|wireless|wlan|wpa)_?key"
                     + "|web_?hook_ur[il]|slack_(api_)?url|key_(string|value)|key_?(file)?_content|(snmp|ro|rw|read|write)_community|community_string)"
@@ -33,7 +33,7 @@ final class LikelySecrets {
 
     /** A part of each name of a secret, which is much quicker to look for. */
     private static final List<String> STEMS =
-            List.of("pass", "secret", "token", "cred", "psk", "pw", "pin", "auth", "key", "hook", "slack", "community");
+            List.of("pass", "secret", "token", "cred", "psk", "pw", "pin", "auth", "key", "hook", "slack", "community", "cookie");
 
     /** Names of references to secrets, and of settings for them. */
     private static final Pattern REFERENCE = Pattern.compile(
@@ -45,7 +45,7 @@ final class LikelySecrets {
             "(^|_)(env|var|tls|ca|cert|certificate|config|configuration|script|file|key|password|credential|jks|\\w*store)s?_secret$|password_secret_key$");
 
     private static final Pattern GROUP =
-            Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|string_data|secret_env|env_(\\w+_)?secret)$");
+            Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|auth_users|string_data|secret_env|env_(\\w+_)?secret)$");
     private static final Pattern SETTING =
             Pattern.compile("(user)?name|namespace|type|file|path|id|provider|source|target|mode");
 
@@ -140,7 +140,8 @@ final class LikelySecrets {
                 InferredNames.lastWord(parent).matches("keys?|keypair");
             case "url", "api_url" -> InferredNames.noun(parent).matches("slack|webhook");
             case "value", "hash", "data" -> isSecretName(parent);
-            case "community", "communities" -> isSnmp;
+            case "auth" -> place.names().contains("auths");
+case "community", "communities" -> isSnmp;
             case "name" -> isSnmp && parent.endsWith("community");
             default -> false;
         };

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -37,14 +38,11 @@ public final class UnmarkedSecrets {
     }
 
     /** Returns a warning that names the places of the likely secrets in some edits, but no values; none if there are no such places. */
-    public static List<String> warnings(List<Edit> edits, Schema schema) {
-        UnmarkedSecrets search = new UnmarkedSecrets(schema);
-        for (Edit edit : edits) {
-            nodes(edit)
-                    .forEach(node -> search.add(
-                            node,
-                            search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
-        }
+    public static List<String> warnings(List<Edit> edits, Schema schema) { return inNodes(edits.stream().flatMap(edit -> nodes(edit).stream()), schema); }
+
+/** Does the same for some nodes. */
+public static List<String> inNodes(Stream<Message> nodes, Schema schema) { UnmarkedSecrets search = new UnmarkedSecrets(schema);
+nodes.forEach(node -> search.add(node, search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
         Set<String> places = new LinkedHashSet<>();
         search.shapes.forEach((type, shape) -> {
             DataPlace place = new DataPlace("", List.of(InferredNames.snake(type.getName())), "");

@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -91,7 +92,9 @@ final class DirectoryInput implements ImportInput {
         });
         reader.refuseErrors(
                 directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
-        return tree.write(edits);
+        if (!reader.withMarkup().isEmpty() && FileForm.hasPlainSpelling(place.type().getFile())) {
+terminal.errorLineIfOpen("revtree: a first line such as #cloud-config, or the tag !!binary, is not kept: " + Text.plain(reader.withMarkup().get(0)) + (reader.withMarkup().size() > 1 ? " and others" : "")); }
+return tree.write(edits);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.revtree.cli.load;
 
+import io.revtree.service.text.AlteredValues;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigException;
 import io.revtree.NodeNotFoundException;

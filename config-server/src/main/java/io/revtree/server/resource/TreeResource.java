@@ -1,5 +1,7 @@
 package io.revtree.server.resource;
 
+import io.revtree.service.value.SingleFile;
+import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
@@ -103,7 +105,9 @@ public final class TreeResource {
                     path,
                     inContainer ? "is a node; POST adds to a container" : "is a container; POST adds a child to it");
         }
-        return call.tree().codecFor(call.head()).read(JsonBody.value(call), place.type());
+        JsonSource body = JsonBody.value(call);
+boolean isFile = !inContainer && FileForm.hasPlainSpelling(place.type().getFile());
+return call.tree().codecFor(call.head()).read(isFile ? SingleFile.asNode(body, call.head().schema(), place.path()) : body, place.type());
     }
 
     /**

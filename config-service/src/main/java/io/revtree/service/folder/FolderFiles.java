@@ -148,7 +148,10 @@ public final class FolderFiles {
         return files;
     }
 
-    /** Returns the content of {@code revtree.yaml}. */
+    /** Returns a warning if the nodes have values otherwise than the files. */
+public List<String> alteredValues() { return parser.altered.warnings(); }
+
+/** Returns the content of {@code revtree.yaml}. */
     public Manifest manifest() {
         return manifest;
     }

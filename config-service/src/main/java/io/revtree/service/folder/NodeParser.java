@@ -1,5 +1,6 @@
 package io.revtree.service.folder;
 
+import io.revtree.service.text.AlteredValues;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -40,7 +41,9 @@ final class NodeParser {
     /** The member by which a JSON file names its schema for an editor. */
     static final String EDITOR_SCHEMA = "$schema";
 
-    private final Schema schema;
+    final AlteredValues altered = new AlteredValues();
+
+private final Schema schema;
     private final FilePatterns patterns;
     private final FolderTexts folder;
     private final JsonCodec codec;
@@ -51,7 +54,7 @@ final class NodeParser {
         this.schema = layout.schema;
         this.patterns = layout.patterns;
         this.folder = folder;
-        this.codec = new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets);
+        this.codec = new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets).noting(altered);
         this.hasSecrets = !secrets.isEmpty();
     }
 
@@ -132,7 +135,7 @@ final class NodeParser {
     private JsonSource completed(NodeFile file, JsonSource text) {
         Level level = file.level();
         JsonElement value = codec.parse(text, level.declared.type());
-        if (value instanceof JsonObject written) {
+        if (value instanceof JsonObject written && written.has(EDITOR_SCHEMA) && !storesEditorSchema(level)) {
             written.remove(EDITOR_SCHEMA);
         }
         JsonSource node = MapFile.asNode(new ParsedValue(text, value, text.place()), level.declared.type());
@@ -153,7 +156,10 @@ final class NodeParser {
         return node;
     }
 
-    private static JsonPrimitive keyValue(FieldDescriptor field, String text) {
+    /** Returns whether {@link #EDITOR_SCHEMA} is a value of the nodes, as in a schema that was inferred from such files. */
+static boolean storesEditorSchema(Level level) { return level.declared.type().getFields().stream().anyMatch(field -> field.getJsonName().equals(EDITOR_SCHEMA)); }
+
+private static JsonPrimitive keyValue(FieldDescriptor field, String text) {
         return switch (field.getJavaType()) {
             case BOOLEAN -> new JsonPrimitive(Boolean.valueOf(text));
             case ENUM ->

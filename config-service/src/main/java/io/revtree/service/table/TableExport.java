@@ -54,6 +54,7 @@ public final class TableExport {
     private final Schema schema;
     private final Supplier<Stream<FoundNode>> nodes;
     private final boolean isNative;
+private boolean hasGuardedCell;
     private final List<String> headings = new ArrayList<>();
     private final List<Map<String, TableColumn>> columns = new ArrayList<>();
 
@@ -173,7 +174,10 @@ public final class TableExport {
         }
     }
 
-    private List<String> cells(FoundNode node) {
+    /** Returns whether a written cell has got an apostrophe, which only spreadsheets and an import remove. */
+public boolean hasGuardedCell() { return hasGuardedCell; }
+
+private List<String> cells(FoundNode node) {
         NestedValue values = NodeValues.of(schema, node.message());
         String type = node.message().getDescriptorForType().getFullName();
         WorkMemory.Tally memory = new WorkMemory.Tally();
@@ -181,7 +185,7 @@ public final class TableExport {
         for (Map<String, TableColumn> column : columns) {
             String cell = column.isEmpty() ? node.path() : cell(values, column.get(type));
             memory.add(BYTES_PER_CHAR * cell.length());
-            cells.add(cell);
+            cells.add(cell); hasGuardedCell |= !cell.equals(Cells.unguarded(cell));
         }
         return cells;
     }

@@ -1,4 +1,4 @@
-package io.revtree.cli.load;
+package io.revtree.service.text;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.util.List;
@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The fields in which an import has stored values otherwise than its files have them. Thread-safe. */
-final class AlteredValues implements Consumer<FieldDescriptor> {
+/** The fields in which values are stored otherwise than their files have them. Thread-safe. */
+public final class AlteredValues implements Consumer<FieldDescriptor> {
     private static final int SHOWN_MAX = 10;
 
     private final Set<FieldDescriptor> fields = ConcurrentHashMap.newKeySet();
@@ -18,7 +18,7 @@ final class AlteredValues implements Consumer<FieldDescriptor> {
         fields.add(field);
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         return fields.isEmpty()
                 ? List.of()
                 : List.of("values change their type or spelling, or are left out as null or empty, in "
@@ -28,6 +28,6 @@ final class AlteredValues implements Consumer<FieldDescriptor> {
                                 .limit(SHOWN_MAX)
                                 .collect(Collectors.joining(", "))
                         + (fields.size() > SHOWN_MAX ? " and others" : "")
-                        + "; import --extend tells how, and widens the fields if that keeps them");
+                        + "; infer --extend tells how, and widens the fields if that keeps them");
     }
 }
