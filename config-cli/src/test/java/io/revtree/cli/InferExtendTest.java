@@ -7,6 +7,7 @@ import io.revtree.cli.CommandLineRun.Result;
 import io.revtree.server.Role;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -314,23 +315,39 @@ class InferExtendTest {
         assertThat(shell.run("revtree export").out()).doesNotContain("hunter2");
     }
 
-@Test
-void aFolderWarnsAsAnImportDoesAndKeepsTheSchemaOfAnEditor() {
-file("in/a.yaml", "{$schema: s.json, mode: fast, env: {TZ: UTC}}");
-shell.adopt("in");
-shell.run("revtree export --dir later/config --split '/in/*'");
-shell.run("revtree plan later/config --exit-code");
-file("later/config/in/b.yaml", "{mode: false, env: {DB_PASSWORD: hunter2}}");
+    @Test
+    void aFolderWarnsAsAnImportDoesAndKeepsTheSchemaOfAnEditor() {
+        file("in/a.yaml", "{$schema: s.json, mode: fast, env: {TZ: UTC}}");
+        shell.adopt("in");
+        shell.run("revtree export --dir later/config --split '/in/*'");
+        shell.run("revtree plan later/config --exit-code");
+        file("later/config/in/b.yaml", "{mode: false, env: {DB_PASSWORD: hunter2}}");
 
-for (String command : List.of("plan", "apply")) {
-assertThat(shell.run("revtree " + command + " later/config").err()).contains("change their type", ".mode", "likely secrets", "DB_PASSWORD"); } }
+        for (String command : List.of("plan", "apply")) {
+            assertThat(shell.run("revtree " + command + " later/config").err())
+                    .contains("change their type", ".mode", "likely secrets", "DB_PASSWORD");
+        }
+    }
 
-@Test
-void aTableOfSettingsIsSealedAndAnAddedApostropheIsNoted() {
-file("t.csv", "setting,value,phone\ndb_password,hunter2,+4912\n");
-shell.adopt("t.csv");
+    @Test
+    void aTableOfSettingsIsSealedAndAnAddedApostropheIsNoted() {
+        file("t.csv", "setting,value,phone\ndb_password,hunter2,+4912\n");
+        shell.adopt("t.csv");
 
-Result table = shell.run("revtree find '/t/*' --format csv --native");
-assertThat(table.out()).doesNotContain("hunter2");
-assertThat(table.err()).contains("an added '"); }
+        Result table = shell.run("revtree find '/t/*' --format csv --native");
+        assertThat(table.out()).doesNotContain("hunter2");
+        assertThat(table.err()).contains("an added '");
+    }
+
+    @Test
+    void theNativeFormCanBePutBack() throws Exception {
+        file("in/a.yaml", "max-bytes: 1");
+        shell.adopt("in");
+        String json = shell.exported("/in/a").toString();
+        try (ServedStore served = new ServedStore(shell.revtree, null)) {
+            assertThat(served.put("/in/b", json)).isEqualTo(201);
+        }
+
+        assertNative("/in/b", json);
+    }
 }

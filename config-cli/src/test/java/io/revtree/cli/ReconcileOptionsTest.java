@@ -200,4 +200,15 @@ class ReconcileOptionsTest extends ReconciledLab {
             second.awaitPrinted("started");
         }
     }
+
+    @Test
+    void aStartWithoutItsObserverAndItsExitCodeNamesThem() {
+        try (RunningCommand first = start("/profiles/*", "true", "--observe", "true", "--absent-exit", "69")) {
+            first.awaitPrinted("started");
+        }
+        try (RunningCommand second = start("/profiles/*", "true")) {
+            second.awaitPrinted("DROPS --observe PROGRAM, DROPS --absent-exit 69");
+            second.awaitPrinted("started");
+        }
+    }
 }

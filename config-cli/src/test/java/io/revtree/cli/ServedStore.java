@@ -14,6 +14,9 @@ import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +52,20 @@ final class ServedStore implements AutoCloseable {
                 .with("REVTREE_STORE", "")
                 .with("REVTREE_SERVER", server.uri().toString())
                 .with("REVTREE_TOKEN", tokens.add(name, role));
+    }
+
+    /** Sends JSON with the role write, and returns the status. */
+    int put(String path, String json) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(server.uri().resolve("/v1/tree" + path))
+                .header("Authorization", "Bearer " + tokens.add("script", Role.WRITE))
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .build()
+                .send(request, HttpResponse.BodyHandlers.discarding())
+                .statusCode();
     }
 
     /** Runs a reconciler until no target is due. */

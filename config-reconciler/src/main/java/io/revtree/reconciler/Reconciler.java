@@ -433,7 +433,10 @@ public final class Reconciler implements AutoCloseable {
                     observing,
                     waveCheck);
             Ledger ledger = register(
-                    driver instanceof ProgramDriver program ? policy.withReads(program.reads()) : policy, null);
+                    driver instanceof ProgramDriver program
+                            ? policy.withProgram(program.reads(), program.safeguards())
+                            : policy,
+                    null);
             return new Reconciler(name, new DriverDispatcher(root, ledger, settings).start());
         }
 

@@ -144,7 +144,8 @@ public final class AgentCommand extends Subcommand {
                 last.keepBeside(file);
                 file.applyMode();
             }
-            log("the agent of " + name + " has started for " + path);
+            log("the agent of " + name + " has started for " + path
+                    + (outFile == null ? ", and writes no file" : ", and writes " + outFile));
             await(
                     new AgentLoop(
                             routes,

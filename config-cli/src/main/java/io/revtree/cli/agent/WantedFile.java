@@ -23,13 +23,16 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The file of {@code --out}. While a program tries a new one, the old one lies beside it, where it survives a kill. Not thread-safe. */
 final class WantedFile implements AutoCloseable {
     /** The limit of Linux. */
     private static final int LINKS_MAX = 40;
+
+    private static final Set<PosixFilePermission> READERS =
+            Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
 
     private final Path named;
     private final Format format;
@@ -99,6 +102,13 @@ final class WantedFile implements AutoCloseable {
         } else if (Files.exists(file) && !access.mode().equals(DurableFiles.PRIVATE)) {
             DurableFiles.setMode(file, access.mode());
         }
+        if (!Files.exists(file)
+                && access.group().isEmpty()
+                && access.mode().contains(PosixFilePermission.GROUP_READ)
+                && !access.mode().containsAll(READERS)) {
+            log.accept(named + " is new, and will belong to " + ownAccess().owners()
+                    + "; if another user reads it, create it empty, and run chgrp");
+        }
     }
 
     /** Remembers the present owners. A private file of the agent's own needs no note. */
@@ -127,9 +137,7 @@ final class WantedFile implements AutoCloseable {
     /** Returns a warning if some users may read the file only until the next call; otherwise null. */
     private @Nullable String lockOutWarning() throws IOException {
         Set<PosixFilePermission> present = DurableFiles.mode(file);
-        if (Stream.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ)
-                .filter(present::contains)
-                .allMatch(access.mode()::contains)) {
+        if (READERS.stream().filter(present::contains).allMatch(access.mode()::contains)) {
             return null;
         }
         return access.mode().contains(PosixFilePermission.GROUP_READ)
@@ -154,7 +162,12 @@ final class WantedFile implements AutoCloseable {
     String digest() {
         try {
             String owners = FileAccess.PRIVATE.withOwnersOf(named).owners();
-            return digest(named) + (owners.equals(ownAccess().owners()) ? "" : " " + owners);
+            boolean hasLostReaders = READERS.stream()
+                    .filter(access.mode()::contains)
+                    .anyMatch(Predicate.not(DurableFiles.mode(named)::contains));
+            return (hasLostReaders ? "locked " : "")
+                    + digest(named)
+                    + (owners.equals(ownAccess().owners()) ? "" : " " + owners);
         } catch (IOException e) {
             return "unreadable";
         }

@@ -10,7 +10,8 @@ enum InferenceNote {
     TABLE("guesses about tables"),
     MARKUP("files whose first line, such as #cloud-config, or whose tag !!binary is not kept"),
     ADDED_KEY("keys that are added from the names of the files, and that the native form leaves out"),
-    KEY("guessed keys or given ones, by which rows are sorted and replaced; choose others with --key, or none to keep the order"),
+    KEY(
+            "guessed keys or given ones, by which rows are sorted and replaced; choose others with --key, or none to keep the order"),
     NO_KEY(
             "containers without a key, since no few columns are unique and filled in each row; a later table can name their rows only by position"),
     MERGE_KEY("guessed merge keys; choose others with --key"),
@@ -19,7 +20,8 @@ enum InferenceNote {
     OTHER_FORM("names that the native form does not have as the files do"),
     NOT_PLAIN(
             "files of the schema without option (revtree.plain_spelling), whose new fields may come out in another spelling, and refuse yes, no and numbers within secrets"),
-    MIXED("mixed types, nulls, empty and nested collections, which stay free JSON, whose names are texts, and lose their order"),
+    MIXED(
+            "mixed types, nulls, empty and nested collections, which stay free JSON, whose names are texts, and lose their order"),
     UNKNOWN("places with nothing but nulls and empty collections, which stay free JSON"),
     DROPPED("nulls and empty collections that an export leaves out"),
     AS_BOOL(

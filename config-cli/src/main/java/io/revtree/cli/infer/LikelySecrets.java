@@ -32,8 +32,20 @@ final class LikelySecrets {
                     + "s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
 
     /** A part of each name of a secret, which is much quicker to look for. */
-    private static final List<String> STEMS =
-            List.of("pass", "secret", "token", "cred", "psk", "pw", "pin", "auth", "key", "hook", "slack", "community", "cookie");
+    private static final List<String> STEMS = List.of(
+            "pass",
+            "secret",
+            "token",
+            "cred",
+            "psk",
+            "pw",
+            "pin",
+            "auth",
+            "key",
+            "hook",
+            "slack",
+            "community",
+            "cookie");
 
     /** Names of references to secrets, and of settings for them. */
     private static final Pattern REFERENCE = Pattern.compile(
@@ -44,8 +56,8 @@ final class LikelySecrets {
     private static final Pattern NAMED_SECRET = Pattern.compile(
             "(^|_)(env|var|tls|ca|cert|certificate|config|configuration|script|file|key|password|credential|jks|\\w*store)s?_secret$|password_secret_key$");
 
-    private static final Pattern GROUP =
-            Pattern.compile("(^|_)(secrets|passwords|tokens|api_keys|auth_users|string_data|secret_env|env_(\\w+_)?secret)$");
+    private static final Pattern GROUP = Pattern.compile(
+            "(^|_)(secrets|passwords|tokens|api_keys|auth_users|string_data|secret_env|env_(\\w+_)?secret)$");
     private static final Pattern SETTING =
             Pattern.compile("(user)?name|namespace|type|file|path|id|provider|source|target|mode");
 
@@ -141,7 +153,7 @@ final class LikelySecrets {
             case "url", "api_url" -> InferredNames.noun(parent).matches("slack|webhook");
             case "value", "hash", "data" -> isSecretName(parent);
             case "auth" -> place.names().contains("auths");
-case "community", "communities" -> isSnmp;
+            case "community", "communities" -> isSnmp;
             case "name" -> isSnmp && parent.endsWith("community");
             default -> false;
         };

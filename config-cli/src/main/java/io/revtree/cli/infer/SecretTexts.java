@@ -62,7 +62,8 @@ final class SecretTexts {
     }
 
     private static boolean isSecret(String text) {
-        return (text.startsWith("--") && !text.contains("=") && LikelySecrets.isSecretName(text.substring(2))) || text.contains("PRIVATE KEY-----")
+        return (text.startsWith("--") && !text.contains("=") && LikelySecrets.isSecretName(text.substring(2)))
+                || text.contains("PRIVATE KEY-----")
                 || text.contains("PRIVATE KEY BLOCK-----")
                 || (CREDENTIAL_INITIALS.indexOf(text.charAt(0)) >= 0
                         && CREDENTIAL.matcher(text).lookingAt())

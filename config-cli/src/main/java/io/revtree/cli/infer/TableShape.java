@@ -125,8 +125,12 @@ final class TableShape {
     /** Returns the table as a container of the root. */
     InferredChild child(Path file, String field) {
         LikelySecrets.mark(shape, DataPlace.ofNodes(field, true));
-// A table of settings has the names of its secrets in its first column.
-shape.members.forEach((name, column) -> { if (name.equalsIgnoreCase("value") && cells(0).stream().anyMatch(LikelySecrets::isSecretName)) { column.traits.add(ValueTrait.SECRET); } });
+        // A table of settings has the names of its secrets in its first column.
+        shape.members.forEach((name, column) -> {
+            if (name.equalsIgnoreCase("value") && cells(0).stream().anyMatch(LikelySecrets::isSecretName)) {
+                column.traits.add(ValueTrait.SECRET);
+            }
+        });
         filled.keySet()
                 .removeIf(name -> Stream.of(ValueTrait.SECRET, ValueTrait.FRACTION, ValueTrait.BOOL)
                         .anyMatch(shape.member(name)::has));

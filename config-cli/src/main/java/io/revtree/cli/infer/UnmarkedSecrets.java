@@ -1,6 +1,5 @@
 package io.revtree.cli.infer;
 
-import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The search of an import for likely secrets that the schema does not mark. It judges each name once, however many nodes have it. */
@@ -38,11 +38,15 @@ public final class UnmarkedSecrets {
     }
 
     /** Returns a warning that names the places of the likely secrets in some edits, but no values; none if there are no such places. */
-    public static List<String> warnings(List<Edit> edits, Schema schema) { return inNodes(edits.stream().flatMap(edit -> nodes(edit).stream()), schema); }
+    public static List<String> warnings(List<Edit> edits, Schema schema) {
+        return inNodes(edits.stream().flatMap(edit -> nodes(edit).stream()), schema);
+    }
 
-/** Does the same for some nodes. */
-public static List<String> inNodes(Stream<Message> nodes, Schema schema) { UnmarkedSecrets search = new UnmarkedSecrets(schema);
-nodes.forEach(node -> search.add(node, search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
+    /** Does the same for some nodes. */
+    public static List<String> inNodes(Stream<Message> nodes, Schema schema) {
+        UnmarkedSecrets search = new UnmarkedSecrets(schema);
+        nodes.forEach(node -> search.add(
+                node, search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
         Set<String> places = new LinkedHashSet<>();
         search.shapes.forEach((type, shape) -> {
             DataPlace place = new DataPlace("", List.of(InferredNames.snake(type.getName())), "");

@@ -1,6 +1,5 @@
 package io.revtree.cli.load;
 
-import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
@@ -14,6 +13,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.Outcome;
@@ -92,9 +92,13 @@ final class DirectoryInput implements ImportInput {
         });
         reader.refuseErrors(
                 directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
-        if (!reader.withMarkup().isEmpty() && FileForm.hasPlainSpelling(place.type().getFile())) {
-terminal.errorLineIfOpen("revtree: a first line such as #cloud-config, or the tag !!binary, is not kept: " + Text.plain(reader.withMarkup().get(0)) + (reader.withMarkup().size() > 1 ? " and others" : "")); }
-return tree.write(edits);
+        if (!reader.withMarkup().isEmpty()
+                && FileForm.hasPlainSpelling(place.type().getFile())) {
+            terminal.errorLineIfOpen("revtree: a first line such as #cloud-config, or the tag !!binary, is not kept: "
+                    + Text.plain(reader.withMarkup().get(0))
+                    + (reader.withMarkup().size() > 1 ? " and others" : ""));
+        }
+        return tree.write(edits);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.revtree.cli.load;
 
-import io.revtree.service.text.AlteredValues;
 import com.google.protobuf.ByteString;
 import io.revtree.ConfigException;
 import io.revtree.NodeNotFoundException;
@@ -25,6 +24,7 @@ import io.revtree.service.request.WriteOptions;
 import io.revtree.service.reversal.Reversals;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.table.TableFile;
+import io.revtree.service.text.AlteredValues;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
 import io.revtree.service.text.TextInput;

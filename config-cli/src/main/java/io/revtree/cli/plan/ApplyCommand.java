@@ -72,7 +72,7 @@ public final class ApplyCommand extends CommitCommand {
         try (TreeConnection tree = open()) {
             FolderFiles read = FolderFiles.read(source, tree.head(), ProgressPrinter.ofFolders(terminal()));
             files = read;
-FileWarnings.of(read, tree.head().schema()).forEach(this::note);
+            FileWarnings.of(read, tree.head().schema()).forEach(this::note);
             Application application = new Application(read.folder(), merge.how());
             commit(tree, out, () -> explained(apply(application, tree, options)));
         }

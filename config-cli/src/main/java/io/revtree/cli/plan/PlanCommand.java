@@ -104,7 +104,7 @@ public final class PlanCommand extends ServiceCommand {
             ExpectOption.tell(id, terminal());
             outcome.reach().forEach(each -> note(SummaryLines.reach(each)));
             FileWarnings.of(files, tree.head().schema()).forEach(this::note);
-Reversals.ofFolder(tree.service(), tree.head(), folder, planned).forEach(this::note);
+            Reversals.ofFolder(tree.service(), tree.head(), folder, planned).forEach(this::note);
             print(findings.report(merge.how().prunes()), outcome.reach(), out);
             if (!obstacles.isEmpty()) {
                 throw new CommandFault("the plan has " + obstacles

@@ -110,13 +110,13 @@ public final class FindCommand extends RevealingCommand {
                 node -> reveals() ? new FoundNode(node.path(), content.get(node.path(), 0)) : node;
         if (isTable) {
             TableExport table = new TableExport(state, pattern, columns, form.isGiven(), () -> state.find(search));
-table
-                    .write(
-                            shown,
-                            terminal().interactive()
-                                    ? row -> out.line(Text.plain(row).stripTrailing())
-                                    : out::exact);
-if (form.isGiven() && table.hasGuardedCell()) { note("cells that a spreadsheet would take for formulas begin with an added '; without --format csv, they are exact"); }
+            table.write(
+                    shown,
+                    terminal().interactive() ? row -> out.line(Text.plain(row).stripTrailing()) : out::exact);
+            if (form.isGiven() && table.hasGuardedCell()) {
+                note(
+                        "cells that a spreadsheet would take for formulas begin with an added '; without --format csv, they are exact");
+            }
             return;
         }
         JsonCodec codec = form.codec(tree, 0).asFile(false);

@@ -167,4 +167,18 @@ class WantedFileTest {
 
         assertThat(log).singleElement().asString().contains("instead of shop:shop");
     }
+
+    @Test
+    void aNewFileForAGroupIsAnnouncedAndALostModeIsAChange() throws Exception {
+        Path name = folder.resolve("a.json");
+        try (WantedFile file = new WantedFile(name, PosixFilePermissions.fromString("rw-r-----"), log::add)) {
+            file.applyMode();
+            apply(file, 1, SUCCESS);
+            String left = file.digest();
+            Files.setPosixFilePermissions(name, DurableFiles.PRIVATE);
+
+            assertThat(file.digest()).doesNotStartWith(left);
+            assertThat(log).singleElement().asString().contains("is new", "chgrp");
+        }
+    }
 }

@@ -1,7 +1,5 @@
 package io.revtree.server.resource;
 
-import io.revtree.service.value.SingleFile;
-import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ChangeKind;
@@ -11,6 +9,7 @@ import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
@@ -26,6 +25,7 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.value.SingleFile;
 import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +106,10 @@ public final class TreeResource {
                     inContainer ? "is a node; POST adds to a container" : "is a container; POST adds a child to it");
         }
         JsonSource body = JsonBody.value(call);
-boolean isFile = !inContainer && FileForm.hasPlainSpelling(place.type().getFile());
-return call.tree().codecFor(call.head()).read(isFile ? SingleFile.asNode(body, call.head().schema(), place.path()) : body, place.type());
+        boolean isFile = !inContainer && FileForm.hasPlainSpelling(place.type().getFile());
+        return call.tree()
+                .codecFor(call.head())
+                .read(isFile ? SingleFile.asNode(body, call.head().schema(), place.path()) : body, place.type());
     }
 
     /**

@@ -58,7 +58,9 @@ final class FileEditor {
             if (hasSecrets && !staying.isEmpty() && read(file, text) == null) {
                 staying.clear(); // an anchor may hold the plain secret that this export is meant to remove
             }
-            if (!NodeParser.storesEditorSchema(file.level())) { staying.add(NodeParser.EDITOR_SCHEMA); }
+            if (!NodeParser.storesEditorSchema(file.level())) {
+                staying.add(NodeParser.EDITOR_SCHEMA);
+            }
             for (Syntax syntax : format == Format.JSON ? List.of(Syntax.JSON) : List.of(Syntax.BLOCK, Syntax.FLOW)) {
                 String edited =
                         YamlEditor.edit(text, FileTarget.of(codec, file.level(), old, node, staying::contains), syntax);

@@ -149,9 +149,11 @@ public final class FolderFiles {
     }
 
     /** Returns a warning if the nodes have values otherwise than the files. */
-public List<String> alteredValues() { return parser.altered.warnings(); }
+    public List<String> alteredValues() {
+        return parser.altered.warnings();
+    }
 
-/** Returns the content of {@code revtree.yaml}. */
+    /** Returns the content of {@code revtree.yaml}. */
     public Manifest manifest() {
         return manifest;
     }

@@ -1,6 +1,5 @@
 package io.revtree.service.folder;
 
-import io.revtree.service.text.AlteredValues;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -19,6 +18,7 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.ShortSecrets;
 import io.revtree.service.folder.Layout.NodeFile;
+import io.revtree.service.text.AlteredValues;
 import io.revtree.service.text.ChildKeys;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputFaults;
@@ -43,7 +43,7 @@ final class NodeParser {
 
     final AlteredValues altered = new AlteredValues();
 
-private final Schema schema;
+    private final Schema schema;
     private final FilePatterns patterns;
     private final FolderTexts folder;
     private final JsonCodec codec;
@@ -54,7 +54,9 @@ private final Schema schema;
         this.schema = layout.schema;
         this.patterns = layout.patterns;
         this.folder = folder;
-        this.codec = new JsonCodec(schema.root(), schema.anyTypes()).withSecrets(type -> secrets).noting(altered);
+        this.codec = new JsonCodec(schema.root(), schema.anyTypes())
+                .withSecrets(type -> secrets)
+                .noting(altered);
         this.hasSecrets = !secrets.isEmpty();
     }
 
@@ -157,9 +159,12 @@ private final Schema schema;
     }
 
     /** Returns whether {@link #EDITOR_SCHEMA} is a value of the nodes, as in a schema that was inferred from such files. */
-static boolean storesEditorSchema(Level level) { return level.declared.type().getFields().stream().anyMatch(field -> field.getJsonName().equals(EDITOR_SCHEMA)); }
+    static boolean storesEditorSchema(Level level) {
+        return level.declared.type().getFields().stream()
+                .anyMatch(field -> field.getJsonName().equals(EDITOR_SCHEMA));
+    }
 
-private static JsonPrimitive keyValue(FieldDescriptor field, String text) {
+    private static JsonPrimitive keyValue(FieldDescriptor field, String text) {
         return switch (field.getJavaType()) {
             case BOOLEAN -> new JsonPrimitive(Boolean.valueOf(text));
             case ENUM ->

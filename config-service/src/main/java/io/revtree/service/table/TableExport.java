@@ -54,7 +54,7 @@ public final class TableExport {
     private final Schema schema;
     private final Supplier<Stream<FoundNode>> nodes;
     private final boolean isNative;
-private boolean hasGuardedCell;
+    private boolean hasGuardedCell;
     private final List<String> headings = new ArrayList<>();
     private final List<Map<String, TableColumn>> columns = new ArrayList<>();
 
@@ -175,9 +175,11 @@ private boolean hasGuardedCell;
     }
 
     /** Returns whether a written cell has got an apostrophe, which only spreadsheets and an import remove. */
-public boolean hasGuardedCell() { return hasGuardedCell; }
+    public boolean hasGuardedCell() {
+        return hasGuardedCell;
+    }
 
-private List<String> cells(FoundNode node) {
+    private List<String> cells(FoundNode node) {
         NestedValue values = NodeValues.of(schema, node.message());
         String type = node.message().getDescriptorForType().getFullName();
         WorkMemory.Tally memory = new WorkMemory.Tally();
@@ -185,7 +187,8 @@ private List<String> cells(FoundNode node) {
         for (Map<String, TableColumn> column : columns) {
             String cell = column.isEmpty() ? node.path() : cell(values, column.get(type));
             memory.add(BYTES_PER_CHAR * cell.length());
-            cells.add(cell); hasGuardedCell |= !cell.equals(Cells.unguarded(cell));
+            cells.add(cell);
+            hasGuardedCell |= !cell.equals(Cells.unguarded(cell));
         }
         return cells;
     }

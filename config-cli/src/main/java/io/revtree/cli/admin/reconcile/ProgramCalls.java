@@ -14,7 +14,6 @@ import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The translation between the calls of a reconciler and the exit codes of programs. The output of a program goes only to the
@@ -28,8 +27,9 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
     /** The exit code of diff and cmp for a difference. */
     private static final int DRIFTED = 1;
 
-    Driver<Message> driver(UserProgram program, @Nullable Integer absentExit) {
-        return new ProgramDriver(input, target -> {
+    Driver<Message> driver(UserProgram program, ReconcilerOptions options) {
+        Integer absentExit = options.absentExit();
+        return new ProgramDriver(input, options.safeguards(), target -> {
             ProgramExit exit = run(program, target);
             if (absentExit != null && exit.code() == absentExit) {
                 throw new TargetAbsent(exit.error());

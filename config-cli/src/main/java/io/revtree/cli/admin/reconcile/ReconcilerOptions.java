@@ -7,8 +7,10 @@ import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.request.TimeText;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -113,6 +115,17 @@ public final class ReconcilerOptions {
             throw new UsageFault("--absent-exit is a code from 1 to 255 other than 65, such as 69, not " + absentExit);
         }
         return absentExit;
+    }
+
+    /** Returns the given options that guard devices, and hold only for this process. */
+    List<String> safeguards() {
+        return Stream.of(
+                        observer == null ? "" : "--observe PROGRAM",
+                        repairs ? "--repair" : "",
+                        absentExit == null ? "" : "--absent-exit " + absentExit,
+                        pauseAfter == null ? "" : "--pause-after " + pauseAfter)
+                .filter(option -> !option.isEmpty())
+                .toList();
     }
 
     Duration timeout() {

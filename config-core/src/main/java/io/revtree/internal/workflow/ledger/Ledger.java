@@ -243,10 +243,13 @@ public final class Ledger {
         if (change.get() != null) {
             LOG.warn("Reconciler {}: {}", name, change.get());
         }
-        // The identity is stored, so a command line can lack it unnoticed until its reconciler is created anew.
-        if (stored == null && !subject.hasAgents() && !policy.decidesIdentity()) {
+        // The identity is stored, so a command line can lack it unnoticed until a forget or a restore.
+        if ((stored == null || stored.header().getIdentity().isEmpty())
+                && given != null
+                && !subject.hasAgents()
+                && !policy.decidesIdentity()) {
             LOG.info(
-                    "Reconciler {}: it is new, and has NO IDENTITY. If its driver finds a device by a field, give --identity FIELD, or replacing a node wipes its device",
+                    "Reconciler {}: it has NO IDENTITY. If its driver finds a device by a field, give --identity FIELD, or replacing a node wipes its device; otherwise give --identity none",
                     name);
         }
     }

@@ -13,6 +13,7 @@ import io.revtree.internal.workflow.report.StoredOptions;
 import io.revtree.internal.workflow.rollout.CallWindow;
 import io.revtree.ledger.LedgerProtos.Policy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,43 +37,46 @@ public final class RolloutPolicy {
     /** Empty to follow the stored one. */
     private final String identity;
 
-    private final @Nullable DeclaredReads reads;
+    private final @Nullable Program program;
 
     /** Null to follow the stored form. */
     private final @Nullable Boolean isNative;
+
+    /** The options of a driver that the command line runs. */
+    private record Program(DeclaredReads reads, List<String> safeguards) {}
 
     private RolloutPolicy(
             Policy.Builder policy,
             boolean excusesAbsent,
             String identity,
-            @Nullable DeclaredReads reads,
+            @Nullable Program program,
             @Nullable Boolean isNative) {
         this.isNative = isNative;
         this.policy = policy.build();
         this.excusesAbsent = excusesAbsent;
         this.identity = identity;
-        this.reads = reads;
+        this.program = program;
     }
 
     private RolloutPolicy with(Policy.Builder other) {
-        return new RolloutPolicy(other, excusesAbsent, identity, reads, isNative);
+        return new RolloutPolicy(other, excusesAbsent, identity, program, isNative);
     }
 
     public RolloutPolicy excusingAbsent(boolean excuses) {
-        return new RolloutPolicy(policy.toBuilder(), excuses, identity, reads, isNative);
+        return new RolloutPolicy(policy.toBuilder(), excuses, identity, program, isNative);
     }
 
     public RolloutPolicy withIdentity(String field) {
-        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, filled("the field", field), reads, isNative);
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, filled("the field", field), program, isNative);
     }
 
-    public RolloutPolicy withReads(DeclaredReads declared) {
-        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, declared, isNative);
+    public RolloutPolicy withProgram(DeclaredReads reads, List<String> safeguards) {
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, new Program(reads, safeguards), isNative);
     }
 
     @Nullable
     DeclaredReads reads() {
-        return reads;
+        return program == null ? null : program.reads;
     }
 
     /** Returns whether an identity, or {@code none}, was given. */
@@ -81,7 +85,7 @@ public final class RolloutPolicy {
     }
 
     public RolloutPolicy withNativeForm(boolean isOn) {
-        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, reads, isOn);
+        return new RolloutPolicy(policy.toBuilder(), excusesAbsent, identity, program, isOn);
     }
 
     boolean isNative() {
@@ -167,6 +171,7 @@ public final class RolloutPolicy {
      * @throws ReconcilerException if the instance cannot follow the stored one
      */
     void storeIn(String name, Records records) {
+        records.header().clearSafeguards().addAllSafeguards(program == null ? List.of() : program.safeguards);
         if (isNative != null) {
             records.header().setNativeForm(isNative);
         }

@@ -22,7 +22,7 @@ public final class StatementCheck {
     enum Verdict {
         AGREES(""),
         CHANGED_FILE(
-                "the agent's file has changed since its last call, in content or group, or its program was added or dropped; revtree retry repeats the call"),
+                "the agent's file has changed since its last call, in content, group or mode, or its program was added or dropped; revtree retry repeats the call"),
         MISSED_CALL(
                 "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
         TWO_AGENTS(

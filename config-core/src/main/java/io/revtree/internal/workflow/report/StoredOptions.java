@@ -38,6 +38,7 @@ public final class StoredOptions {
             all.flag("--refs", reads.hasReferences());
             reads.paths().forEach(path -> all.flag("--read " + quoted(path), true));
         }
+        header.getSafeguardsList().forEach(option -> all.options.put(option.split(" ", 2)[0], option));
         all.flag("--native", header.getNativeForm());
         all.value("--identity", header.getIdentity());
         if (header.hasAgents()) {
