@@ -5,6 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The leniencies with which a file is read under {@code revtree.plain_spelling}. The native form then differs from that file. */
@@ -14,6 +16,8 @@ final class PlainReading {
     private static final Pattern YES = Pattern.compile("[Yy]es|[Oo]n");
 
     private static final Pattern NO = Pattern.compile("[Nn]o|[Oo]ff");
+
+    private static final Set<String> WORDS = Set.of("true", "false", "null", "yes", "no", "on", "off");
 
     private PlainReading() {}
 
@@ -45,9 +49,11 @@ final class PlainReading {
         };
     }
 
-    /** Most texts without quotes need no closer look. */
+    /** Names and addresses, which most texts without quotes are, need no closer look. */
     private static boolean mayBeLiteral(String text) {
-        return text.length() <= "false".length() || !Character.isLetter(text.charAt(0));
+        return !text.isEmpty() && Character.isLetter(text.charAt(0))
+                ? WORDS.contains(text.toLowerCase(Locale.ROOT))
+                : text.indexOf('.') == text.lastIndexOf('.');
     }
 
     private static boolean isText(JsonPrimitive json) {
