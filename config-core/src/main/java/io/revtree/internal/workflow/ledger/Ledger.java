@@ -246,8 +246,8 @@ public final class Ledger {
         // The identity is stored, so a command line can lack it unnoticed until a forget or a restore.
         if ((stored == null || stored.header().getIdentity().isEmpty())
                 && given != null
-                && !subject.hasAgents()
-                && !policy.decidesIdentity()) {
+                && given.reads() != null
+                && !given.decidesIdentity()) {
             LOG.info(
                     "Reconciler {}: it has NO IDENTITY. If its driver finds a device by a field, give --identity FIELD, or replacing a node wipes its device; otherwise give --identity none",
                     name);
