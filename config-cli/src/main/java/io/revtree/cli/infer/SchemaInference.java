@@ -50,7 +50,7 @@ final class SchemaInference {
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
     private final GuessOptions guesses;
 
-    /** Whether the file has plain spelling, without which only texts can be sealed. */
+    /** The file has plain spelling. Without that, only texts can be sealed. */
     private final boolean isPlain;
 
     /** The properties that places must have in common to share a message. */
