@@ -51,7 +51,7 @@ final class PlainReading {
 
     /** Names and addresses, which most texts without quotes are, need no closer look. */
     private static boolean mayBeLiteral(String text) {
-        return !text.isEmpty() && Character.isLetter(text.charAt(0))
+        return (!text.isEmpty() && Character.isLetter(text.charAt(0)))
                 ? WORDS.contains(text.toLowerCase(Locale.ROOT))
                 : text.indexOf('.') == text.lastIndexOf('.');
     }
