@@ -118,10 +118,12 @@ class LargeAnswersTest {
 
     @Test
     void aStreamThatMeetsDamageBreaksOff() {
+        // With its tag and length, since the random digits of an earlier device's sealed text can spell the bare key.
+        String lastKey = Device.newBuilder().setId("d99").build().toByteString().toStringUtf8();
         try (Stream<BlobId> ids = store.scanBlobs()) {
             store.readBlobs(ids.toList()).forEach((id, bytes) -> {
                 String text = new String(bytes, StandardCharsets.UTF_8);
-                if (text.contains("d99") && text.contains("ééé")) {
+                if (text.contains(lastKey) && text.contains("ééé")) {
                     store.deleteBlobs(List.of(id), store.moment());
                 }
             });
