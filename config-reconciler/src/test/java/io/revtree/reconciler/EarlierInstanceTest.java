@@ -95,7 +95,7 @@ class EarlierInstanceTest extends Campuses {
     void itCannotEndTheHoldOfAnUnknownCall() throws Exception {
         ConfigRoot root = create(1);
         push(root).registerForAgents(List.of(), false);
-        var foreign = new AgentStatement(Long.MAX_VALUE, "0".repeat(64), "", "", false, false);
+        var foreign = new AgentStatement(Long.MAX_VALUE, "0".repeat(64), "", "", false, false, 0);
         Objects.requireNonNull(((Ledgers) root.reconcilers()).forAgents("push"))
                 .edit(
                         false,

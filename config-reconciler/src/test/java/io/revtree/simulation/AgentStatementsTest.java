@@ -140,6 +140,33 @@ class AgentStatementsTest {
     }
 
     @Test
+    void aDroppedEffectIsDriftUntilARetryAndAnAddedOneUntilTheNextCall() throws InterruptedException {
+        fleet.run(1, push -> push, () -> {
+            AgentStatement whole = AgentStatement.parse("effects=3");
+            AgentStatement withoutFile = AgentStatement.parse("effects=2");
+            assertNoCall("s0", whole, State.APPLIED);
+            tree.setVlan("s0", 2);
+            apply("s0", whole);
+            assertNoCall("s0", AgentStatement.NONE, State.APPLIED);
+
+            assertNoCall("s0", withoutFile, State.DRIFTED);
+            tree.setVlan("s0", 3);
+            apply("s0", withoutFile);
+            assertNoCall("s0", withoutFile, State.DRIFTED);
+            assertThat(tree.status("s0").error()).contains("--out");
+
+            tree.reconcilers().retryAll(PUSH);
+            apply("s0", withoutFile);
+            assertNoCall("s0", withoutFile, State.APPLIED);
+
+            assertNoCall("s0", whole, State.DRIFTED);
+            tree.setVlan("s0", 4);
+            apply("s0", whole);
+            assertNoCall("s0", whole, State.APPLIED);
+        });
+    }
+
+    @Test
     void twoAgentsAreReportedUnlikeARestart() throws InterruptedException {
         fleet.run(1, push -> push, () -> {
             FetchedCall call = change(2);

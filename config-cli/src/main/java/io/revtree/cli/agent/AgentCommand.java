@@ -9,6 +9,7 @@ import io.revtree.cli.credentials.GivenToken;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.client.AgentRoutes;
 import io.revtree.service.client.Credentials;
@@ -131,8 +132,7 @@ public final class AgentCommand extends Subcommand {
                         ? null
                         : new WantedFile(outFile, mode == null ? null : mode.permissions(), this::log);
                 CallJournal journal = state == null || fallBack.isZero() ? null : new CallJournal(state);
-                LastCall last =
-                        new LastCall(name + " " + ConfigPath.parse(path), isPattern, !command.isEmpty(), this::log)) {
+                LastCall last = new LastCall(name + " " + ConfigPath.parse(path), isPattern, effects(), this::log)) {
             if (state != null) {
                 String outPath = outFile == null
                         ? ""
@@ -145,7 +145,8 @@ public final class AgentCommand extends Subcommand {
                 file.applyMode();
             }
             log("the agent of " + name + " has started for " + path
-                    + (outFile == null ? ", and writes no file" : ", and writes " + outFile));
+                    + (outFile == null ? "; it writes no file" : "; it writes " + outFile) + ", and runs "
+                    + (command.isEmpty() ? "no program" : command.get(0)));
             await(
                     new AgentLoop(
                             routes,
@@ -159,6 +160,11 @@ public final class AgentCommand extends Subcommand {
         } catch (IOException e) {
             throw unusable(e);
         }
+    }
+
+    private int effects() {
+        return (outFile == null ? 0 : AgentStatement.WRITES_FILE)
+                | (command.isEmpty() ? 0 : AgentStatement.RUNS_PROGRAM);
     }
 
     private LocalDriver.Runner runner(Map<String, String> environment) {

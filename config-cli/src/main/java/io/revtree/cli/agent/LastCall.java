@@ -25,26 +25,26 @@ final class LastCall implements AutoCloseable {
     private static final int HEADER_CHARS_MAX = 2_000;
 
     private static final String PREFIX = "last-";
-    private static final String NO_PROGRAM = "no program";
 
     private final String process = Long.toHexString(new SecureRandom().nextLong());
     private final String target;
     private final boolean isOfPattern;
-    private final boolean hasProgram;
+    private final int effects;
     private final Consumer<String> log;
     private final List<Supplier<Path>> places = new ArrayList<>();
     private @Nullable FileChannel lock;
     private boolean isLasting;
     private AgentStatement name = AgentStatement.NONE;
     private String digest = "";
-    private boolean hadProgram;
     private boolean isForeign;
 
-    /** @param target the reconciler and the path */
-    LastCall(String target, boolean isOfPattern, boolean hasProgram, Consumer<String> log) {
+    /**
+     * @param target the reconciler and the path
+     * @param effects as in {@link AgentStatement#effects}
+     */
+    LastCall(String target, boolean isOfPattern, int effects, Consumer<String> log) {
         this.target = target;
-        this.hasProgram = hasProgram;
-        this.hadProgram = hasProgram;
+        this.effects = effects;
         this.isOfPattern = isOfPattern;
         this.log = log;
     }
@@ -76,19 +76,13 @@ final class LastCall implements AutoCloseable {
         places.add(file::memory);
         isForeign = file.isForeign();
         read(file.memory());
-        if (hadProgram != hasProgram) {
-            log.accept(
-                    hasProgram
-                            ? "the last call has run no program; revtree retry repeats it"
-                            : "this start DROPS the program of the last call, so calls only write the file");
-        }
     }
 
     private void read(Path place) throws IOException {
         if (!Files.exists(place)) {
             return;
         }
-        String[] lines = new String(Files.readAllBytes(place), StandardCharsets.UTF_8).split("\n", 4);
+        String[] lines = new String(Files.readAllBytes(place), StandardCharsets.UTF_8).split("\n", 3);
         try {
             name = AgentStatement.parse(lines[0]);
         } catch (IllegalArgumentException e) {
@@ -96,9 +90,8 @@ final class LastCall implements AutoCloseable {
             return;
         }
         digest = lines.length > 1 ? lines[1] : "";
-        hadProgram = !List.of(lines).contains(NO_PROGRAM);
-        if (lines.length > 3 && !lines[3].equals(target)) {
-            log.accept("the file was last written for ANOTHER TARGET, " + lines[3]
+        if (lines.length > 2 && !lines[2].equals(target)) {
+            log.accept("the file was last written for ANOTHER TARGET, " + lines[2]
                     + "; if that is a slip, stop this agent before its first call");
             name = AgentStatement.NONE;
             isForeign = true;
@@ -124,10 +117,8 @@ final class LastCall implements AutoCloseable {
                 name.path(),
                 isOfPattern ? "" : process,
                 isLasting,
-                name.number() == 0
-                        ? isForeign
-                        : (digest.isEmpty() ? !present.isEmpty() : hasLeftOtherThan(present))
-                                || hadProgram != hasProgram);
+                name.number() == 0 ? isForeign : (digest.isEmpty() ? !present.isEmpty() : hasLeftOtherThan(present)),
+                isOfPattern ? 0 : effects);
     }
 
     /** Returns whether the last call has ended with another digest of the file. A first chgrp only extends the digest, and is no change. */
@@ -143,9 +134,9 @@ final class LastCall implements AutoCloseable {
                 isOfPattern ? call.get("path").getAsString() : "",
                 "",
                 false,
-                false);
+                false,
+                0);
         name = next.header().length() > HEADER_CHARS_MAX ? AgentStatement.NONE : next;
-        hadProgram = hasProgram;
         digest = "";
         save();
     }
@@ -164,8 +155,7 @@ final class LastCall implements AutoCloseable {
 
     private void save(Path file) {
         try {
-            DurableFiles.write(
-                    file, name.header() + "\n" + digest + "\n" + (hadProgram ? "" : NO_PROGRAM) + "\n" + target);
+            DurableFiles.write(file, name.header() + "\n" + digest + "\n" + target);
         } catch (IOException e) {
             boolean unused = file.toFile().delete(); // an earlier call would look like a restored host
             warn(DurableFiles.describe(e));

@@ -76,7 +76,6 @@ class AgentLoopTest {
     private volatile Duration proxyTimeout = Duration.ZERO;
     private int number;
     private String target = "web /hosts/a";
-    private boolean hasProgram = true;
     private volatile boolean isCut;
     private volatile boolean isIdle;
 
@@ -208,7 +207,7 @@ class AgentLoopTest {
                 new CallRequest("web", "/hosts/a", FALL_BACK, false, true));
         try (WantedFile file = new WantedFile(out(), DurableFiles.PRIVATE, log::add);
                 CallJournal journal = new CallJournal(folder);
-                LastCall last = new LastCall(target, false, hasProgram, log::add)) {
+                LastCall last = new LastCall(target, false, AgentStatement.WRITES_FILE, log::add)) {
             last.keepIn(folder, "out", true);
             last.keepBeside(file);
             LocalDriver driver = new LocalDriver(file, (input, timeout) -> {
@@ -410,25 +409,6 @@ class AgentLoopTest {
     }
 
     @Test
-    void aDroppedOrAddedProgramIsAChangeUntilTheNextCall() throws Exception {
-        call(() -> 0);
-        run();
-        hasProgram = false;
-        call(() -> 0);
-        run();
-        hasProgram = true;
-        run();
-        assertThat(statements)
-                .map(each -> each.number() + " " + each.hasChangedFile())
-                .containsExactly("0 false", "1 false", "1 true", "2 false", "2 true");
-        assertThat(log)
-                .filteredOn(line -> line.contains("DROPS"))
-                .singleElement()
-                .asString()
-                .contains("the program");
-    }
-
-    @Test
     void aStartWithAnotherFileIsLogged() throws Exception {
         Files.writeString(folder.resolve("last-other"), "number=0");
         run();
@@ -531,7 +511,7 @@ class AgentLoopTest {
 
     @Test
     void aLostGroupIsAChangeUnlikeAFirstOne() throws Exception {
-        try (LastCall last = new LastCall(target, false, true, log::add)) {
+        try (LastCall last = new LastCall(target, false, AgentStatement.WRITES_FILE, log::add)) {
             last.left("abc");
             assertThat(last.hasLeftOtherThan("abc root:shop")).isFalse();
             last.left("abc root:shop");

@@ -16,18 +16,27 @@ import java.util.regex.Pattern;
  * @param path the target of this call if the agent serves a pattern; otherwise empty
  * @param process tells two agents of a single target apart; may be empty
  * @param isLasting whether its state lasts as long as its host, so that a host without a call is a new one
- * @param hasChangedFile whether its file, or the presence of its program, differs from that of this call; without a call, whether no
- *     agent has written its file
+ * @param hasChangedFile whether its file differs from that of this call; without a call, whether no agent has written its file
+ * @param effects the sum of {@link #WRITES_FILE} and {@link #RUNS_PROGRAM} for its calls; 0 if it does not say
  */
 public record AgentStatement(
-        long number, String commit, String path, String process, boolean isLasting, boolean hasChangedFile) {
+        long number,
+        String commit,
+        String path,
+        String process,
+        boolean isLasting,
+        boolean hasChangedFile,
+        int effects) {
     /** A header, since servers of release 0.4 refuse unknown parameters. */
     public static final String HEADER = "Revtree-Agent";
+
+    public static final int WRITES_FILE = 1;
+    public static final int RUNS_PROGRAM = 2;
 
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{64}");
     private static final int PROCESS_CHARS_MAX = 64;
 
-    public static final AgentStatement NONE = new AgentStatement(0, "", "", "", false, false);
+    public static final AgentStatement NONE = new AgentStatement(0, "", "", "", false, false, 0);
 
     /**
      * Reads the value of the header, which has the form of a query. Unknown names are left to later releases.
@@ -46,7 +55,8 @@ public record AgentStatement(
                 given.getOrDefault("path", ""),
                 given.getOrDefault("process", ""),
                 "true".equals(given.get("lasting")),
-                "true".equals(given.get("changed")));
+                "true".equals(given.get("changed")),
+                Integer.parseInt(given.getOrDefault("effects", "0")));
         boolean isName = read.number == 0
                 ? read.commit.isEmpty()
                 : read.number > 0 && COMMIT.matcher(read.commit).matches();
@@ -59,7 +69,8 @@ public record AgentStatement(
     /** Returns the value of the header. */
     public String header() {
         return "number=" + number + pair("commit", commit) + pair("path", path) + pair("process", process)
-                + (isLasting ? "&lasting=true" : "") + (hasChangedFile ? "&changed=true" : "");
+                + (isLasting ? "&lasting=true" : "") + (hasChangedFile ? "&changed=true" : "")
+                + (effects == 0 ? "" : "&effects=" + effects);
     }
 
     private static String pair(String name, String value) {

@@ -22,9 +22,11 @@ public final class StatementCheck {
     enum Verdict {
         AGREES(""),
         CHANGED_FILE(
-                "the agent's file has changed since its last call, in content, group or mode, or its program was added or dropped; revtree retry repeats the call"),
+                "the agent's file has changed since its last call, in content, group or mode; revtree retry repeats the call"),
         MISSED_CALL(
                 "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
+        OTHER_COMMAND(
+                "the agent was restarted with its --out or its program dropped or added; check its command, and then run revtree retry"),
         TWO_AGENTS(
                 "two agents serve this target, and each call reaches only one; stop the other, and run revtree retry"),
         UNKNOWN_CALL(
@@ -86,7 +88,11 @@ public final class StatementCheck {
         if (verdict == Verdict.UNKNOWN_CALL) {
             return verdict;
         }
-        verdict = hasTwin ? Verdict.TWO_AGENTS : verdict;
+        if (hasTwin) {
+            verdict = Verdict.TWO_AGENTS;
+        } else if (hasOtherEffects(path, statement)) {
+            verdict = Verdict.OTHER_COMMAND;
+        }
         if (!row.isDrifted()) {
             return verdict == Verdict.AGREES || row.device().isUncertain() || last == null ? null : verdict;
         }
@@ -111,6 +117,11 @@ public final class StatementCheck {
         boolean isRetried =
                 retried != 0 && (last == null || last.getNumber() <= retried || last.getEnding() == Ending.UNREPORTED);
         return !row.isRunning() && !row.isDisputed() && !isRetried;
+    }
+
+    private boolean hasOtherEffects(String path, AgentStatement statement) {
+        int known = records.sightings().row(path).getEffects();
+        return known != 0 && statement.effects() != 0 && statement.effects() != known;
     }
 
     private Verdict ofCall(String path, AgentStatement statement, @Nullable Result last) {

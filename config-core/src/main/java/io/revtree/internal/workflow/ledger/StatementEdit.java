@@ -80,7 +80,7 @@ public final class StatementEdit {
 
     /** Notes which kind of agent has fetched a call. */
     public void fetched(String path, AgentStatement statement) {
-        records.sightings().fetched(path, statement.isLasting());
+        records.sightings().fetched(path, statement.isLasting(), statement.effects());
     }
 
     /** Lets a target have its next call whatever its agent has stated, or will state on its return. */

@@ -105,10 +105,12 @@ public final class Sightings {
         put(path, row(path).toBuilder().setRetried(number));
     }
 
-    /** Notes whether the agent that fetches a call will remember it. */
-    public void fetched(String path, boolean isLasting) {
-        if (row(path).getIsLasting() != isLasting) {
-            put(path, row(path).toBuilder().setIsLasting(isLasting));
+    /** Notes whether the agent that fetches a call will remember it, and what it does with it. Only a retry forgets earlier effects. */
+    public void fetched(String path, boolean isLasting, int effects) {
+        Sighting known = row(path);
+        int all = known.getRetried() == 0 ? known.getEffects() | effects : effects;
+        if (known.getIsLasting() != isLasting || known.getEffects() != all) {
+            put(path, known.toBuilder().setIsLasting(isLasting).setEffects(all));
         }
     }
 
