@@ -10,6 +10,7 @@ import io.revtree.cli.draft.StoredFields;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +33,8 @@ public final class UnmarkedSecrets {
 
     /** Some texts of each place. Most places repeat a few values, which are judged once. */
     private final IdentityHashMap<DataShape, Set<String>> judged = new IdentityHashMap<>();
+
+    private final Map<Descriptor, List<FieldDescriptor>> searched = new HashMap<>();
 
     private UnmarkedSecrets(Schema schema) {
         this.schema = schema;
@@ -94,12 +97,11 @@ public final class UnmarkedSecrets {
     private void addMessage(Message message, DataShape shape) {
         boolean hasNames = JsonCodec.hasFieldsAsMembers(message.getDescriptorForType());
         Map<String, Object> members = new LinkedHashMap<>();
-        message.getAllFields().forEach((field, value) -> {
-            if (!(value instanceof String || value instanceof Message || value instanceof List)
-                    || schema.isSecret(field)
-                    || StoredFields.isNotSecret(field)) {
-                return;
+        for (FieldDescriptor field : searched.computeIfAbsent(message.getDescriptorForType(), this::unmarkedFields)) {
+            if (field.isRepeated() ? message.getRepeatedFieldCount(field) == 0 : !message.hasField(field)) {
+                continue;
             }
+            Object value = message.getField(field);
             if (field.isMapField()) {
                 addMembers(entries(field, (List<?>) value), hasNames ? shape.member(field.getName()) : shape);
             } else if (hasNames) {
@@ -107,10 +109,19 @@ public final class UnmarkedSecrets {
             } else {
                 add(value, shape); // free JSON or a wrapper
             }
-        });
+        }
         if (hasNames) {
             addMembers(members, shape);
         }
+    }
+
+    /** Returns the fields that can hold texts, and about which the owner has not decided. */
+    private List<FieldDescriptor> unmarkedFields(Descriptor type) {
+        return type.getFields().stream()
+                .filter(field -> field.getJavaType() == FieldDescriptor.JavaType.STRING
+                        || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                .filter(field -> !schema.isSecret(field) && !StoredFields.isNotSecret(field))
+                .toList();
     }
 
     private static Map<String, Object> entries(FieldDescriptor map, List<?> entries) {
