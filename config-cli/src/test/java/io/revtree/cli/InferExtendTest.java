@@ -312,6 +312,10 @@ class InferExtendTest {
         assertThat(shell.adopt("in").err())
                 .containsPattern("not kept:\n.*a.yaml")
                 .containsPattern("may follow:\n.* password");
+        file("b.yaml", "password: !!binary AAAA");
+        assertThat(shell.run("revtree import b.yaml /in/b").err()).containsPattern("not kept: .*b.yaml");
+        assertThat(shell.run("revtree export /in/a --native").err()).contains("add --reveal");
+        assertThat(shell.run("revtree export /in/b --native").err()).isEmpty();
         assertThat(shell.run("revtree export").out()).doesNotContain("hunter2");
     }
 

@@ -255,6 +255,18 @@ class TablesTest {
     }
 
     @Test
+    void rowsAreAppendedOnlyToAListWithoutKeys() {
+        load("asn\n2\n1\n", "/peers");
+
+        revtree.runWith("asn\n1\n3\n", "import", "-", "/peers", "--format", "csv", "--append");
+
+        assertThat(export("/peers/*")).isEqualTo("_path,asn\n/peers/0,2\n/peers/1,1\n/peers/2,1\n/peers/3,3\n");
+        assertThat(revtree.runWith(PLAIN, "import", "-", "/devs", "--format", "csv", "--append")
+                        .err())
+                .contains("leave out --append", "nothing was committed");
+    }
+
+    @Test
     void aViolationNamesItsCell() {
         revtree.run("schema", "--rules");
 

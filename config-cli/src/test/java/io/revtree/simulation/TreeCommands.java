@@ -117,8 +117,8 @@ final class TreeCommands {
                     InputListener refusing = new InputListener(done -> rows -> {}, errors -> {
                         throw RequestException.unfit(errors.toString());
                     });
-                    List<Edit> edits =
-                            new TableImport(new TableFile("table", table, null, List.of()), head, "/").edits(refusing);
+                    List<Edit> edits = new TableImport(new TableFile("table", table, null, List.of()), head, "/", false)
+                            .edits(refusing);
                     return head.write(
                             new Write.Edits(edits, List.of(), head.commit().id().toString()), options);
                 });

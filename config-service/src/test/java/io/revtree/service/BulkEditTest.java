@@ -195,7 +195,8 @@ class BulkEditTest {
         new TableExport(head, "/**", List.of(), () -> head.find(new Search("/**", List.of(), null))).write(csv::append);
         TableFile file = new TableFile("table", ByteString.copyFromUtf8(csv.toString()), null, List.of());
 
-        List<Edit> edits = new TableImport(file, head, "/").edits(new InputListener(done -> rows -> {}, errors -> {}));
+        List<Edit> edits =
+                new TableImport(file, head, "/", false).edits(new InputListener(done -> rows -> {}, errors -> {}));
 
         assertThat(csv).contains("/devices/olt-3,");
         assertThat(head.write(new Write.Edits(edits, List.of(), "main"), COMMIT))

@@ -85,7 +85,8 @@ class ReversalsTest {
         TableImport rows = new TableImport(
                 new TableFile("table", ByteString.copyFromUtf8("id,vlan\n" + table), null, List.of()),
                 head,
-                "/devices");
+                "/devices",
+                false);
         List<Edit> edits = rows.edits(new InputListener(done -> count -> {}, errors -> {}));
         return Reversals.ofImport(
                 service, head, head.write(new Write.Edits(edits, List.of(), null), options), rows::decides);

@@ -99,7 +99,8 @@ class TableFuzzTest {
                 text -> new TableImport(
                                 new TableFile("table", ByteString.copyFromUtf8(text), null, List.of()),
                                 head,
-                                text.startsWith("_") ? "/" : "/devices")
+                                text.startsWith("_") ? "/" : "/devices",
+                                false)
                         .edits(silent));
     }
 

@@ -4,6 +4,7 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.terminal.UsageFault;
+import io.revtree.service.value.Arguments;
 import io.revtree.status.Confirmations;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.store.InvalidStoreUrlException;
@@ -123,5 +124,10 @@ public abstract class TreeCommand extends Subcommand {
         boolean hasOptions = store != null || server() != null || tokenFile() != null;
         return terminal().command() + " " + arguments
                 + (hasOptions ? " " + address().options() : "");
+    }
+
+    /** Does the same for a command that concerns the same branch. */
+    protected final String onBranch(String arguments) {
+        return nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch));
     }
 }

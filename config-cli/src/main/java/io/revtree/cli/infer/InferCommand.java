@@ -4,6 +4,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
+import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.proto.InferenceStamp;
 import io.revtree.cli.terminal.CommandFault;
@@ -11,7 +12,6 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.Arguments;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,14 +60,8 @@ public final class InferCommand extends ServiceCommand {
             description = "With --extend: write all files of the schema as a FileDescriptorSet instead.")
     private @Nullable Path descriptorSet;
 
-    @Option(names = "--encoding", paramLabel = "NAME", description = "The encoding of tables, as for import.")
-    private @Nullable Charset encoding;
-
-    @Option(
-            names = "--skip",
-            paramLabel = "HEADING",
-            description = "Leave out this column of tables. It can be repeated.")
-    private List<String> skipped = List.of();
+    @Mixin
+    private TableOptions tables = new TableOptions();
 
     @Mixin
     private GuessOptions guesses = new GuessOptions();
@@ -81,12 +75,11 @@ public final class InferCommand extends ServiceCommand {
             throw usage("--descriptor-set needs --extend");
         }
         ExtendedSchema schema = new SchemaExtender(
-                        isExtension ? stored() : SchemaExtender.emptySchema(), guesses, terminal())
-                .sources(sources, path, encoding, skipped);
+                        isExtension ? stored() : SchemaExtender.emptySchema(), guesses, tables, terminal())
+                .sources(sources, path);
         if (isExtension) {
             Schema unused = schema.schema(); // refuses a mark on a field that cannot be sealed
-        }
-        if (!isExtension) {
+        } else {
             out.line("// Inferred by revtree infer. Check the types, keys and secrets before the first import.");
             out.line(InferenceStamp.of(schema.text()));
         }
@@ -135,7 +128,7 @@ public final class InferCommand extends ServiceCommand {
             List<String> words = new ArrayList<>(
                     List.of("import", child.source().toString(), path == null ? "/" + child.name() : path));
             if (child.shape().has(ValueTrait.COLUMNS)) {
-                words.addAll(SchemaExtender.tableArguments(encoding, skipped));
+                words.addAll(tables.arguments());
             }
             if (schema.renamesKey()) {
                 words.add("--extend");
@@ -143,11 +136,6 @@ public final class InferCommand extends ServiceCommand {
             commands.add(onBranch(words.stream().map(Arguments::quoted).collect(Collectors.joining(" "))));
         }
         ExtendedSchema.list(condition + "the next commands are", commands, terminal());
-    }
-
-    private String onBranch(String arguments) {
-        String branch = namedBranch();
-        return nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch));
     }
 
     private String keyOption() {

@@ -13,7 +13,7 @@ enum InferenceNote {
     KEY(
             "guessed keys or given ones, by which rows are sorted and replaced; choose others with --key, or none to keep the order"),
     NO_KEY(
-            "containers without a key, since no few columns are unique and filled in each row; a later table can name their rows only by position"),
+            "containers without a key, since no few columns are unique and filled in each row; import --append adds later rows"),
     MERGE_KEY("guessed merge keys; choose others with --key"),
     MAP("maps, whose entries lose their order; name others with --map-at"),
     NEW_FIELD("new fields"),

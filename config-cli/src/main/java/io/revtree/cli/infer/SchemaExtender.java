@@ -1,26 +1,21 @@
 package io.revtree.cli.infer;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
+import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.text.InputException;
-import io.revtree.service.text.TextInput;
 import io.revtree.service.value.Arguments;
-import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,15 +27,17 @@ public final class SchemaExtender {
 
     private final Schema stored;
     private final GuessOptions guesses;
+    private final TableOptions tables;
     private final ChildPaths paths;
     private final InputScan scan;
     private final Terminal terminal;
     private final Map<InferenceNote, Set<String>> notes = new EnumMap<>(InferenceNote.class);
 
-    public SchemaExtender(Schema stored, GuessOptions guesses, Terminal terminal) {
+    public SchemaExtender(Schema stored, GuessOptions guesses, TableOptions tables, Terminal terminal) {
         this.stored = stored;
         this.terminal = terminal;
         this.guesses = guesses;
+        this.tables = tables;
         this.paths = new ChildPaths(stored);
         this.scan = new InputScan(paths, guesses, terminal, this::keep);
     }
@@ -58,7 +55,7 @@ public final class SchemaExtender {
 
     /** Returns the schema for the files of a directory in the container at a path, which may be new. */
     public ExtendedSchema directory(Path directory, String path) {
-        return sources(List.of(directory), path, null, List.of());
+        return sources(List.of(directory), path);
     }
 
     /** Returns the schema for a document at a path, whose last field may be new. */
@@ -74,34 +71,25 @@ public final class SchemaExtender {
 
     /** Returns the schema for the rows of a table in the container at a path, which may be new. */
     public ExtendedSchema table(TableFile file, String path) {
-        List<String> arguments = new ArrayList<>(List.of(file.name()));
-        arguments.addAll(tableArguments(file.charset(), file.skipped()));
-        return extended(List.of(scan.table(file, paths.nameOf(path))), arguments, path);
+
+        return extended(List.of(scan.table(file, paths.nameOf(path))), List.of(file.name()), path);
     }
 
     /** Returns the schema for directories and files, each under its own name unless a path is given. */
-    ExtendedSchema sources(
-            List<Path> sources, @Nullable String path, @Nullable Charset encoding, List<String> skipped) {
-        Function<String, TableFile> tables = name -> new TableFile(
-                name, ByteString.copyFrom(TextInput.bytes(name, InputStream.nullInputStream())), encoding, skipped);
+    ExtendedSchema sources(List<Path> sources, @Nullable String path) {
         return extended(
-                scan.read(sources, path == null ? null : paths.nameOf(path), tables),
-                Stream.concat(sources.stream().map(Path::toString), tableArguments(encoding, skipped).stream())
-                        .toList(),
+                scan.read(sources, path == null ? null : paths.nameOf(path), name -> tables.read(name, terminal.in())),
+                sources.stream().map(Path::toString).toList(),
                 path);
-    }
-
-    static List<String> tableArguments(@Nullable Charset encoding, List<String> skipped) {
-        return Stream.concat(
-                        Stream.ofNullable(encoding).flatMap(each -> Stream.of("--encoding", each.name())),
-                        skipped.stream().flatMap(heading -> Stream.of("--skip", heading)))
-                .toList();
     }
 
     private ExtendedSchema extended(List<InferredChild> children, List<String> input, @Nullable String path) {
         FileDescriptorSet files = new SchemaGrowth(stored, guesses, this::keep).filesFor(children);
         String arguments = Stream.of(
-                        input, path == null ? List.<String>of() : List.of("--at-path", path), guesses.arguments())
+                        input,
+                        tables.arguments(),
+                        path == null ? List.<String>of() : List.of("--at-path", path),
+                        guesses.arguments())
                 .flatMap(List::stream)
                 .map(Arguments::quoted)
                 .collect(Collectors.joining(" "));

@@ -13,7 +13,6 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.bridge.PathDeclaration;
-import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.Outcome;
@@ -33,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,12 +40,15 @@ import org.jspecify.annotations.Nullable;
 /** A directory whose YAML and JSON files each replace or add one child of a container. The name of a file is the child's key. */
 final class DirectoryInput implements ImportInput {
     private final Path directory;
+    private final Consumer<List<String>> withMarkup;
     private final Terminal terminal;
 
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
 
-    DirectoryInput(Path directory, Terminal terminal) {
+    /** @param withMarkup hears of the files of {@link DocumentFiles#withMarkup} */
+    DirectoryInput(Path directory, Consumer<List<String>> withMarkup, Terminal terminal) {
+        this.withMarkup = withMarkup;
         this.directory = directory;
         this.terminal = terminal;
     }
@@ -92,12 +95,7 @@ final class DirectoryInput implements ImportInput {
         });
         reader.refuseErrors(
                 directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
-        if (!reader.withMarkup().isEmpty()
-                && FileForm.hasPlainSpelling(place.type().getFile())) {
-            terminal.errorLineIfOpen("revtree: a first line such as #cloud-config, or the tag !!binary, is not kept: "
-                    + Text.plain(reader.withMarkup().get(0))
-                    + (reader.withMarkup().size() > 1 ? " and others" : ""));
-        }
+        withMarkup.accept(reader.withMarkup());
         return tree.write(edits);
     }
 

@@ -1,6 +1,7 @@
 package io.revtree.cli.load;
 
 import io.revtree.Schema;
+import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.infer.ExtendedSchema;
 import io.revtree.cli.infer.GuessOptions;
 import io.revtree.cli.infer.SchemaExtender;
@@ -55,11 +56,12 @@ final class ExtendOptions {
     @Nullable
     Schema schemaFor(
             ImportInput input,
+            TableOptions tables,
             String path,
             Schema stored,
             Terminal terminal,
             Function<ExtendedSchema, List<String>> migration) {
-        ExtendedSchema extended = input.schema(new SchemaExtender(stored, guesses, terminal), path);
+        ExtendedSchema extended = input.schema(new SchemaExtender(stored, guesses, tables, terminal), path);
         extended.printNotes(terminal);
         if (extended.needsMigration()) {
             terminal.errorLine("revtree: these commands convert the stored values:");

@@ -1,12 +1,12 @@
 package io.revtree.cli.load;
 
-import com.google.protobuf.ByteString;
 import io.revtree.ConfigException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Schema;
 import io.revtree.SecretException;
 import io.revtree.Violation;
 import io.revtree.cli.command.StoreAddress;
+import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
 import io.revtree.cli.infer.ExtendedSchema;
@@ -14,26 +14,29 @@ import io.revtree.cli.infer.UnmarkedSecrets;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.write.CommitCommand;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
 import io.revtree.service.TypedPath;
+import io.revtree.service.folder.DocumentFiles;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.reversal.Reversals;
 import io.revtree.service.table.CsvTable;
-import io.revtree.service.table.TableFile;
 import io.revtree.service.text.AlteredValues;
 import io.revtree.service.text.Format;
 import io.revtree.service.text.InputException;
+import io.revtree.service.text.Text;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.value.Arguments;
 import io.revtree.service.value.SourceLocation;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,21 +95,18 @@ public final class ImportCommand extends CommitCommand {
     private @Nullable String format;
 
     @Option(
-            names = "--encoding",
-            paramLabel = "NAME",
-            description = "The encoding of a table, such as windows-1251; by default UTF-8, UTF-16 or windows-1252.")
-    private @Nullable String encoding;
+            names = "--append",
+            description = "Add the rows of a table behind the children of a container that has no keys.")
+    private boolean appends;
 
-    @Option(
-            names = "--skip",
-            paramLabel = "HEADING",
-            description = "Leave out this column of a table. It can be repeated.")
-    private List<String> skipped = List.of();
+    @Mixin
+    private TableOptions tables = new TableOptions();
 
     @Mixin
     private ExtendOptions extension = new ExtendOptions();
 
     private final AlteredValues altered = new AlteredValues();
+    private final Set<String> withMarkup = new LinkedHashSet<>();
     private @Nullable ImportInput input;
     private List<String> secretWarnings = List.of();
 
@@ -154,7 +154,8 @@ public final class ImportCommand extends CommitCommand {
     private Outcome extend(ImportInput given, String place, TreeConnection tree) {
         TreeHead head = tree.head();
         for (int tries = 1; ; tries++) {
-            Schema newer = extension.schemaFor(given, place, head.schema(), terminal(), this::migrationCommands);
+            Schema newer =
+                    extension.schemaFor(given, tables, place, head.schema(), terminal(), this::migrationCommands);
             if (newer == null) {
                 return put(given, place, asStored(tree, head));
             }
@@ -189,11 +190,6 @@ public final class ImportCommand extends CommitCommand {
                 needsKey ? " --key-file " + (keyFiles.isEmpty() ? "net.key" : Arguments.quoted(keyFiles.get(0))) : "");
     }
 
-    private String onBranch(String arguments) {
-        String branch = namedBranch();
-        return nextCommand(branch == null ? arguments : arguments + " --branch " + Arguments.quoted(branch));
-    }
-
     /** Writes the input, and tells of its secrets that are not sealed. */
     private Outcome put(ImportInput given, String place, ImportTarget target) {
         Schema schema = target.state().schema();
@@ -225,30 +221,29 @@ public final class ImportCommand extends CommitCommand {
     }
 
     private ImportInput read() {
-        if (!file.isEmpty() && !file.equals("-") && Files.isDirectory(Path.of(file))) {
-            if (format != null || encoding != null || !skipped.isEmpty()) {
-                throw usage(
-                        "the files of a directory are read by their endings; leave out --format, --encoding and --skip");
-            }
-            return new DirectoryInput(Path.of(file), terminal());
+        boolean isDirectory = !file.isEmpty() && !file.equals("-") && Files.isDirectory(Path.of(file));
+        if (isDirectory && format != null) {
+            throw usage("the files of a directory are read by their endings; leave out --format");
         }
-        String name = file.equals("-") ? "stdin" : file;
-        if (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv")) {
-            return new TableInput(
-                    new TableFile(
-                            name,
-                            ByteString.copyFrom(TextInput.bytes(file, terminal().in())),
-                            charset(),
-                            skipped),
-                    terminal());
+        if (!isDirectory && (format == null ? CsvTable.isTable(file) : format.equalsIgnoreCase("csv"))) {
+            return new TableInput(tables.read(file, terminal().in()), appends, terminal());
         }
-        if (encoding != null || !skipped.isEmpty()) {
-            throw usage("--encoding and --skip are only for tables");
+        if (tables.isGiven() || appends) {
+            throw usage("--append, --encoding and --skip are only for tables");
+        }
+        if (isDirectory) {
+            return new DirectoryInput(Path.of(file), withMarkup::addAll, terminal());
         }
         if (format == null && file.matches("(?is).*\\.(xlsx?|ods)")) {
             throw new CommandFault(file + " is a workbook; save its sheet as CSV, and import that");
         }
-        return new SubtreeText(syntax().source(TextInput.read(file, terminal().in())), name);
+        Format syntax = syntax();
+        String name = file.equals("-") ? "stdin" : file;
+        String text = TextInput.read(file, terminal().in());
+        if (DocumentFiles.hasMarkup(text)) {
+            withMarkup.add(name);
+        }
+        return new SubtreeText(syntax.source(text), name);
     }
 
     private Format syntax() {
@@ -256,14 +251,6 @@ public final class ImportCommand extends CommitCommand {
             return format == null ? Format.ofFile(file) : new FormatConverter().convert(format);
         } catch (TypeConversionException e) {
             throw usage("--format is json, yaml or csv, not '" + format + "'");
-        }
-    }
-
-    private @Nullable Charset charset() {
-        try {
-            return encoding == null ? null : Charset.forName(encoding);
-        } catch (IllegalArgumentException e) {
-            throw usage("there is no encoding " + encoding + "; name one such as windows-1251 or Shift_JIS");
         }
     }
 
@@ -279,11 +266,20 @@ public final class ImportCommand extends CommitCommand {
                 : Stream.of(
                                 secretWarnings,
                                 altered.warnings(),
+                                markupWarnings(tree.head().schema()),
                                 Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides),
                                 input instanceof TableInput
                                         ? List.<String>of()
                                         : RemovedNodes.notes(outcome, tree.service(), this::onBranch))
                         .flatMap(List::stream)
                         .toList();
+    }
+
+    /** In a schema that was not made for files, {@code !!binary} is the ordinary spelling of bytes. */
+    private List<String> markupWarnings(Schema schema) {
+        return withMarkup.isEmpty() || !FileForm.hasPlainSpelling(schema.root().getFile())
+                ? List.of()
+                : List.of("a first line such as #cloud-config, or the tag !!binary, is not kept: "
+                        + Text.plain(withMarkup.iterator().next()) + (withMarkup.size() > 1 ? " and others" : ""));
     }
 }

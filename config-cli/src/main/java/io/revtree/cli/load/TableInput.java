@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class TableInput implements ImportInput {
 
     private final TableFile file;
+    private final boolean appends;
     private final Terminal terminal;
 
     private @Nullable TableImport table;
 
-    TableInput(TableFile file, Terminal terminal) {
+    TableInput(TableFile file, boolean appends, Terminal terminal) {
         this.file = file;
+        this.appends = appends;
         this.terminal = terminal;
     }
 
@@ -35,7 +37,7 @@ final class TableInput implements ImportInput {
 
     @Override
     public Outcome put(String path, ImportTarget tree) {
-        TableImport rows = new TableImport(file, tree.state(), path);
+        TableImport rows = new TableImport(file, tree.state(), path, appends);
         table = rows;
         rows.notes().forEach(this::note);
         List<Edit> edits = rows.edits(ProgressPrinter.of(terminal, "row", "rows"));

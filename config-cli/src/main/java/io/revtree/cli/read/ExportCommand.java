@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -78,9 +77,6 @@ public final class ExportCommand extends RevealingCommand {
     @Option(names = "--force", description = "With --dir: overwrite edits in the files that were not applied.")
     private boolean isForced;
 
-    @Mixin
-    private NativeOption form = new NativeOption();
-
     @Override
     protected boolean isPaged() {
         return directory == null;
@@ -101,7 +97,7 @@ public final class ExportCommand extends RevealingCommand {
         if (reveals()) {
             throw usage("a folder is meant for Git, and keeps secrets sealed; leave out --reveal");
         }
-        if (form.isGiven()) {
+        if (isNative()) {
             throw usage(
                     "a folder is for plan and apply, and has no native form; leave out --native, or export one node without --dir");
         }
@@ -151,7 +147,7 @@ public final class ExportCommand extends RevealingCommand {
     @Override
     void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
         String place = path == null ? "/" : path;
-        Json json = new Json(form.codec(tree, -1));
+        Json json = new Json(codec(tree, -1));
         if (!state.place(place).isContainer()) {
             out.line(json.whole(content.get(place, -1), format == null ? Format.JSON : format));
             return;

@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -82,16 +81,13 @@ public final class FindCommand extends RevealingCommand {
                     "The fields of the table, or _path; by default the key or the path, and all fields with values except secrets.")
     private List<String> columns = List.of();
 
-    @Mixin
-    private NativeOption form = new NativeOption();
-
     @Override
     void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
         boolean isTable = format != null || !columns.isEmpty();
         if (isTable && (text != null || (format != null && !format.equalsIgnoreCase("csv")))) {
             throw usage("the only format is csv, for a PATTERN without --text");
         }
-        if ((form.isGiven() || reveals()) && text != null) {
+        if ((isNative() || reveals()) && text != null) {
             throw usage("--text prints no nodes; leave out --native and --reveal");
         }
         if (text != null) {
@@ -109,17 +105,17 @@ public final class FindCommand extends RevealingCommand {
         UnaryOperator<FoundNode> shown =
                 node -> reveals() ? new FoundNode(node.path(), content.get(node.path(), 0)) : node;
         if (isTable) {
-            TableExport table = new TableExport(state, pattern, columns, form.isGiven(), () -> state.find(search));
+            TableExport table = new TableExport(state, pattern, columns, isNative(), () -> state.find(search));
             table.write(
                     shown,
                     terminal().interactive() ? row -> out.line(Text.plain(row).stripTrailing()) : out::exact);
-            if (form.isGiven() && table.hasGuardedCell()) {
+            if (isNative() && table.hasGuardedCell()) {
                 note(
                         "cells that a spreadsheet would take for formulas begin with an added '; without --format csv, they are exact");
             }
             return;
         }
-        JsonCodec codec = form.codec(tree, 0).asFile(false);
+        JsonCodec codec = codec(tree, 0).asFile(false);
         try (Stream<FoundNode> nodes = state.find(search)) {
             nodes.map(shown).forEach(node -> out.line(node.path() + "\t" + codec.line(node.message())));
         }

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -57,9 +56,6 @@ public final class GetCommand extends RevealingCommand {
     @ArgGroup
     private Depth depth = new Depth();
 
-    @Mixin
-    private NativeOption form = new NativeOption();
-
     private static final class Depth {
         @Option(names = "--depth", paramLabel = "N", description = "Print N levels of children too.")
         private int levels;
@@ -79,7 +75,7 @@ public final class GetCommand extends RevealingCommand {
                 throw usage("--field names one of the node's own values; leave out --depth and --deep");
             }
             NestedValue value = content.get(path, NodeValues.path(field));
-            JsonCodec codec = form.codec(tree, -1).asFile(false);
+            JsonCodec codec = codec(tree, -1).asFile(false);
             out.line(
                     given == Format.YAML
                             ? yaml(value, codec)
@@ -87,7 +83,7 @@ public final class GetCommand extends RevealingCommand {
             return;
         }
         Format format = given == null ? Format.JSON : given;
-        Json json = new Json(form.codec(tree, levels));
+        Json json = new Json(codec(tree, levels));
         if (!state.place(path).isContainer()) {
             out.line(json.pretty(content.get(path, levels), format));
             return;

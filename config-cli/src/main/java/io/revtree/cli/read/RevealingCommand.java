@@ -1,14 +1,17 @@
 package io.revtree.cli.read;
 
+import io.revtree.SealedText;
 import io.revtree.cli.command.KeyFileOption;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.PrivateOutput;
+import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.NodeReader;
 import io.revtree.service.TreeState;
 import io.revtree.service.Unrevealed;
 import io.revtree.service.text.Text;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -22,11 +25,26 @@ abstract class RevealingCommand extends ReadCommand {
                             + " A file that stdout goes to is made private.")
     private boolean reveals;
 
+    @Option(
+            names = "--native",
+            description =
+                    "Print data as other programs expect it: with false and 0, integers as numbers, and the names of imported files.")
+    private boolean isNative;
+
     @Mixin
     private KeyFileOption key = new KeyFileOption();
 
     final boolean reveals() {
         return reveals;
+    }
+
+    final boolean isNative() {
+        return isNative;
+    }
+
+    /** Returns the codec for a single node with some levels of children; -1 for all. */
+    final JsonCodec codec(TreeConnection tree, int levels) {
+        return isNative ? tree.service().nativeCodec(levels) : tree.service().codec();
     }
 
     @Override
@@ -40,7 +58,18 @@ abstract class RevealingCommand extends ReadCommand {
     @Override
     final void read(TreeConnection tree, TreeState state, Output out) {
         if (!reveals) {
-            print(tree, state, state, out);
+            AtomicBoolean isUnusable = new AtomicBoolean();
+            print(
+                    tree,
+                    state,
+                    state,
+                    isNative
+                            ? out.watchedBy(text -> isUnusable.compareAndSet(false, text.contains(SealedText.PREFIX)))
+                            : out);
+            if (isUnusable.get()) {
+                out.flush();
+                note("the secrets are sealed, so another program cannot use them; add --reveal");
+            }
             return;
         }
         PrivateOutput.restrict(terminal());

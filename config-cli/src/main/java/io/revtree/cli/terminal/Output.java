@@ -7,6 +7,7 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Writes lines in UTF-8 that end with a line feed on every platform. Not thread-safe. */
@@ -17,14 +18,25 @@ public final class Output {
 
     private final Writer writer;
     private final Style style;
+    private final Consumer<String> watcher;
 
     public Output(OutputStream stream) {
         this(stream, Style.PLAIN);
     }
 
     public Output(OutputStream stream, Style style) {
-        this.writer = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
+        this(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8)), style, text -> {});
+    }
+
+    private Output(Writer writer, Style style, Consumer<String> watcher) {
+        this.writer = writer;
         this.style = style;
+        this.watcher = watcher;
+    }
+
+    /** Returns the same output with a listener for all texts. */
+    public Output watchedBy(Consumer<String> listener) {
+        return new Output(writer, style, listener);
     }
 
     /** Returns how the lines are to look. */
@@ -33,6 +45,7 @@ public final class Output {
     }
 
     public void line(String line) {
+        watcher.accept(line);
         try {
             writer.write(CONTROL.matcher(line)
                     .replaceAll(control ->
@@ -45,6 +58,7 @@ public final class Output {
 
     /** Writes data without an escape or a further line feed, for a file or a program. */
     public void exact(String data) {
+        watcher.accept(data);
         try {
             writer.write(data);
         } catch (IOException e) {

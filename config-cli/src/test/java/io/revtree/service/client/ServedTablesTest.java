@@ -35,7 +35,10 @@ class ServedTablesTest {
                 .mapToObj(id -> id + "," + text)
                 .collect(Collectors.joining("\n", "id,text\n", ""));
         return new TableImport(
-                new TableFile("table", ByteString.copyFromUtf8(all), null, List.of()), service.head(null), "/items");
+                new TableFile("table", ByteString.copyFromUtf8(all), null, List.of()),
+                service.head(null),
+                "/items",
+                false);
     }
 
     private static Outcome commit(TreeService service, TableImport table) {

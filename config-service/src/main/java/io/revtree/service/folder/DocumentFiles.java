@@ -124,7 +124,7 @@ public final class DocumentFiles {
         String name = file.toString();
         try {
             String text = TextInput.read(file);
-            if (text.contains("!!binary") || DIRECTIVE.matcher(text).lookingAt()) {
+            if (hasMarkup(text)) {
                 withMarkup.add(name);
             }
             reader.accept((text.isBlank() ? Format.YAML : Format.ofFile(name)).source(text));
@@ -138,7 +138,12 @@ public final class DocumentFiles {
         progress.run();
     }
 
-    /** Returns the files that were read with a comment or a tag which their program may need, and which is no part of their data. */
+    /** Returns whether a text has a comment or a tag which its program may need, and which is not a part of its data. */
+    public static boolean hasMarkup(String text) {
+        return text.contains("!!binary") || DIRECTIVE.matcher(text).lookingAt();
+    }
+
+    /** Returns the files that were read with such markup. */
     public List<String> withMarkup() {
         return withMarkup;
     }

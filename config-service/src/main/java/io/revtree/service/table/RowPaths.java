@@ -33,6 +33,10 @@ final class RowPaths {
     private final int pathColumn;
     private final TableSecrecy secrecy;
     private final List<TableColumn> key;
+
+    /** The position of the first row in a container without keys. */
+    private final int first;
+
     private final Map<ConfigPath, Row> rows = new HashMap<>();
     private final Map<String, TypedPath> parents = new HashMap<>();
 
@@ -40,7 +44,7 @@ final class RowPaths {
     private final Map<ConfigPath, Map<String, String>> others = new HashMap<>();
 
     /** Throws {@link RequestException} if the header lacks the columns that tell rows apart. */
-    RowPaths(NodeLookup state, TypedPath place, TableHeader header) {
+    RowPaths(NodeLookup state, TypedPath place, TableHeader header, boolean appends) {
         this.state = state;
         this.place = place;
         this.declared = PathDeclaration.of(state.schema(), place.path());
@@ -53,9 +57,16 @@ final class RowPaths {
             throw RequestException.unfit("the key of " + place.path() + " has no column; give the table "
                     + String.join(" and ", declared.keyFields()));
         }
-        if (pathColumn < 0 && key.isEmpty() && state.count(place.path().toString()) > 0) {
-            throw RequestException.unfit("the children of " + place.path() + " have no keys; name them in a column "
-                    + TableColumn.PATH + ", as find --format csv does, or empty the container first");
+        boolean isByPosition = pathColumn < 0 && key.isEmpty();
+        if (appends && !isByPosition) {
+            throw RequestException.unfit(
+                    "these rows name their nodes, and so replace the values of existing ones; leave out --append");
+        }
+        this.first = isByPosition ? Math.toIntExact(state.count(place.path().toString())) : 0;
+        if (first > 0 && !appends) {
+            throw RequestException.unfit("the children of " + place.path()
+                    + " have no keys; add the rows with --append, or name the children in a column " + TableColumn.PATH
+                    + ", as find --format csv does, or empty the container first");
         }
     }
 
@@ -130,7 +141,8 @@ final class RowPaths {
             isEmpty &= row.cell(column.index()).isBlank();
         }
         ConfigPath path = place.path()
-                .with(declared.keyOf(child.node(), rows.size(), place.path().toString()));
+                .with(declared.keyOf(
+                        child.node(), first + rows.size(), place.path().toString()));
         if (isEmpty && !state.exists(path.toString())) {
             throw RequestException.unfit(key.get(0).heading() + ": the key is empty; fill it in, or remove the row");
         }

@@ -61,9 +61,10 @@ public final class TableImport {
      * Reads a table and its header.
      *
      * @param path the container of the rows, or any place above them if they have paths
+     * @param appends whether the rows follow the children of a container without keys
      * @throws InputException if the file is not a table for that place
      */
-    public TableImport(TableFile file, NodeLookup state, String path) {
+    public TableImport(TableFile file, NodeLookup state, String path, boolean appends) {
         this.name = file.name();
         this.state = state;
         this.schema = state.schema();
@@ -82,7 +83,7 @@ public final class TableImport {
             throw new InputException(path + " is not a container; name the container of the rows behind " + name
                     + ", or give them a column " + TableColumn.PATH);
         }
-        this.paths = attempt(top, -1, () -> new RowPaths(state, place, header));
+        this.paths = attempt(top, -1, () -> new RowPaths(state, place, header, appends));
         this.type = place.type();
         if (header.pathColumn() < 0 && table.rows().size() > state.editsMax()) {
             checkEditCount(table.rows().size() - state.count(path)); // at least these rows add nodes
