@@ -146,14 +146,14 @@ final class AdminCommands {
 
     /** Makes free JSON of a text. A secret is sealed anew by that. */
     void widen(Step step) {
-        String field = step.choose("field", List.of("pw", "vlan"));
-        log(step, "revtree migrate --schema widened-" + field + ".proto");
+        String field = step.choose("field", List.of("pw", "note"));
+        
         Values before = product.plain(MAIN);
         Schema stored = product.root().at(MAIN).schema();
         SchemaDraft draft = new SchemaDraft(stored);
         draft.widen(
                 stored.typesOf("/sites/*/devs/*").get(0).findFieldByName(field), InferredType.of(InferredType.VALUE));
-        product.migrate(MAIN, Migration.to(Schema.of(draft.files(), "Net")), true);
+        mostlyPaused(step, "revtree migrate --schema widened-" + field + ".proto", () -> product.migrate(MAIN, Migration.to(Schema.of(draft.files(), "Net")), true));
         withOwnSchema.add(MAIN);
         Intent.exactly(Map.of()).check(before, product.plain(MAIN));
         history.migrated();
@@ -165,20 +165,15 @@ final class AdminCommands {
         left.removeAll(product.removedFields(branch));
         boolean renumbers = step.chance("renumber", 50);
         String field = step.choose("field", renumbers ? List.of("ip", "vlan", "note", "prof") : left);
-        Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
-        boolean pauses = step.chance("pause", 80) && reconcilers.status(PUSH).paused() == null;
+        
         boolean isNamed = step.chance("named", 60);
         String name = "v" + step.number();
         String command = "revtree migrate --schema "
                 + (renumbers ? "renumbered-" + field + ".proto" : "new.proto --drop Dev." + field)
                 + (isNamed ? " --name " + name : "")
                 + CheckedCalls.flags(branch, null);
-        log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
         Values before = product.plain(branch);
-        if (pauses) {
-            reconcilers.list().forEach(each -> reconcilers.pause(each.name(), "admin")); // the hosts resume their own
-        }
-        try {
+mostlyPaused(step, command, () -> {
             Schema stored = product.root().at(branch).schema();
             Migration migration = renumbers
                     ? Migration.to(changed(
@@ -195,11 +190,7 @@ final class AdminCommands {
             } else {
                 product.migrate(branch, migration, false);
             }
-        } finally {
-            if (pauses) {
-                reconcilers.resume(PUSH);
-            }
-        }
+        });
         if (!branch.equals(MAIN)) {
             withOwnSchema.add(branch);
         }
@@ -209,7 +200,16 @@ final class AdminCommands {
         history.migrated();
     }
 
-    /** Restarts each program that has migrated the main branch. A lost name shows as a commit or a refusal. */
+    /** Runs a migration, which due targets would refuse without a pause. */
+private void mostlyPaused(Step step, String command, Runnable migration) {
+Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
+boolean pauses = step.chance("pause", 80) && reconcilers.status(PUSH).paused() == null;
+log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
+if (pauses) { reconcilers.list().forEach(each -> reconcilers.pause(each.name(), "admin")); // the hosts resume their own
+}
+try { migration.run(); } finally { if (pauses) { reconcilers.resume(PUSH); } } }
+
+/** Restarts each program that has migrated the main branch. A lost name shows as a commit or a refusal. */
     void restartEarlierPrograms() {
         Commit head = product.root().findBranch(MAIN);
         namedOnMain.forEach(migration -> product.startWith(MAIN, migration));
