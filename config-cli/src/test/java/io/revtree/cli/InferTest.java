@@ -163,14 +163,14 @@ class InferTest {
     void everyDifferenceOfAnExportIsListed() {
         revtree.file(
                 "in/a.yaml",
-                "{mode: 010, up: yes, version: 1.10, wait: [60.0, 1], mtu: 1, tags: [a], note: a, day: 2024-01-31, free: [[010]]}");
-        revtree.file("in/b.yaml", "{mode: null, mtu: null, tags: [], note: ~, extra: {}}");
+                "{mode: 010, up: yes, ratio: 1.10, wait: [60.0, 1], mtu: 1, tags: [a], note: a, day: 2024-01-31, zip: 010, free: [[010]]}");
+        revtree.file("in/b.yaml", "{mode: null, mtu: null, tags: [], note: ~, zip: x, extra: {}}");
         Result inferred = shell.run("revtree infer in");
         assertThat(listed(inferred, "keys that are added")).containsExactly("name");
         assertThat(listed(inferred, "nulls and empty")).containsExactly("mode");
-        assertThat(listed(inferred, "values that become texts")).containsExactly("mode");
+        assertThat(listed(inferred, "values that become texts")).containsExactly("zip");
         assertThat(listed(inferred, "yes, no")).containsExactly("up");
-        assertThat(listed(inferred, "numbers that lose")).containsExactly("version", "wait[*]");
+        assertThat(listed(inferred, "numbers that lose")).containsExactly("ratio", "wait[*]");
         assertThat(listed(inferred, "free JSON that import refuses")).containsExactly("free[*]");
         assertThat(inferred.out()).contains("Value mtu", "ListValue tags", "Value note", "Struct extra", "string day");
     }

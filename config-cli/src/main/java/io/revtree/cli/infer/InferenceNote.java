@@ -26,8 +26,8 @@ enum InferenceNote {
     DROPPED("nulls and empty collections that an export leaves out"),
     AS_BOOL(
             "yes, no, on, off and other spellings that become true and false; if they are texts, put them into quotes, or make the field a string"),
-    AS_TEXT("values that become texts as they are written, since some are too long or ambiguous in YAML"
-            + " (yes/no, leading zeros); for another type, write true, false or plain numbers"),
+    AS_TEXT("values that become texts as they are written, and come out in quotes, such as 010, no, a date or :symbol; for another type, write true, false or plain numbers"),
+LOSES_QUOTES("texts such as \"7\" that lose their quotes, unless you remove (revtree.unquoted) from the field"),
     RESPELLED(
             "numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
     SECRET(
@@ -37,7 +37,8 @@ enum InferenceNote {
     NEEDS_QUOTES("free JSON that import refuses until its ambiguous values and very long numbers have quotes"),
     RENAMED_KEY("keys that a migration must rename, since a file uses their name otherwise"),
     MIGRATION("stored fields that need a migration"),
-    RESEALED("secrets that the migration seals again, for which it needs the private key");
+    STORED_SPELLING("stored values whose spelling the migration changes: 1.0 becomes 1, and 010, dates and numeric names get quotes"),
+RESEALED("secrets that the migration seals again, for which it needs the private key");
 
     final String heading;
 
@@ -46,10 +47,10 @@ enum InferenceNote {
     }
 
     /** Returns the findings about single values that a type refuses or changes. */
-    static Stream<InferenceNote> ofValues(DataShape values, InferredType type) {
+    static Stream<InferenceNote> ofValues(DataShape values, InferredType type, boolean isUnquoted) { boolean isText = type.item().equals("string");
         Map<InferenceNote, Boolean> applies = Map.of(
                 AS_BOOL, (type.item().equals("bool") || type.isFree()) && values.hasWithin(ValueTrait.BOOL_WORD),
-                AS_TEXT, type.item().equals("string") && !values.hasAtMost(ValueTrait.TEXT),
+                AS_TEXT, type.isFree() ? values.hasWithin(ValueTrait.BARE_LITERAL) : (isText && !isUnquoted && values.hasBareLiterals()), LOSES_QUOTES, isText && isUnquoted && values.has(ValueTrait.QUOTED_LITERAL),
                 RESPELLED,
                         type.item().equals(InferredType.DOUBLE_VALUE)
                                 ? values.has(ValueTrait.INTEGER) || values.has(ValueTrait.RESPELLED)

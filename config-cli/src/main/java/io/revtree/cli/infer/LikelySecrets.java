@@ -29,7 +29,7 @@ final class LikelySecrets {
                     + "|(api|app|access|account|activation|admin|auth|authentication|client|data|deploy|encryption|hmac|integration|jwt|licen[cs]e|master|md5"
                     + "|ntp|pass|priv|private|radius|registration|routing|secret|server|service|session|shared|signing|ssh|ssl|tacacs|tls|user|wep|wifi|wireless|wlan|wpa)_?key"
                     + "|web_?hook_ur[il]|slack_(api_)?url|key_(string|value)|key_?(file)?_content|(snmp|ro|rw|read|write)_community|community_string)"
-                    + "s?(_(hash|encrypted|value|data|base|base64|pem))?_?\\d*$");
+                    + "s?(_(hash|encrypted|value|data|base|base64|pem|prod|production|stage|staging|dev|test|admin|root|old|new|ro|rw|primary|secondary))?_?\\d*$");
 
     /** A part of each name of a secret, which is much quicker to look for. */
     private static final List<String> STEMS = List.of(
@@ -61,7 +61,10 @@ final class LikelySecrets {
     private static final Pattern SETTING =
             Pattern.compile("(user)?name|namespace|type|file|path|id|provider|source|target|mode");
 
-    /** Owners of a member {@code key} that is the name of something, or public. */
+    /** Names such as password_db1, unless the last word is that of a setting. */
+private static final Pattern PASSWORD_OF = Pattern.compile("(.*_)?pass(word|wd|phrase)_(?!" + SETTING + "|secret|key|ref|env|ur[il]|command|cmd|policy|pattern|regex|algorithm|enc|auth|field|label|prompt|reset)[^_]+");
+
+/** Owners of a member {@code key} that is the name of something, or public. */
     private static final Pattern KEY_OWNER =
             Pattern.compile("existing|public|authorized|(^|_)(ref|label|tag|selector|toleration|taint|expression)s?$");
 
@@ -84,13 +87,8 @@ final class LikelySecrets {
      * @param scalars returns a scalar member of the object as a text; null for other names
      */
     static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
-        String value = scalars.apply("value");
-        if (value != null
-                && Stream.of("name", "key")
-                        .map(scalars)
-                        .anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) {
-            shape.member("value").traits.add(ValueTrait.SECRET);
-        }
+        for (String member : List.of("value", "data", "default")) { String value = scalars.apply(member);
+if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) { shape.member(member).traits.add(ValueTrait.SECRET); } }
         DataShape data = shape.members.get("data");
         if (data != null && "Secret".equals(scalars.apply("kind"))) {
             markScalars(data.becomeMap());
@@ -155,7 +153,7 @@ final class LikelySecrets {
             case "auth" -> place.names().contains("auths");
             case "community", "communities" -> isSnmp;
             case "name" -> isSnmp && parent.endsWith("community");
-            default -> false;
+            default -> member.has(ValueTrait.OPAQUE) && PASSWORD_OF.matcher(name).matches() && !REFERENCE.matcher(name).find();
         };
     }
 

@@ -214,7 +214,7 @@ final class SchemaGrowth {
         if (shape.losesValuesIn(wider)) {
             notes.accept(InferenceNote.DROPPED, place.path());
         }
-        InferenceNote.ofValues(shape.itemsOf(wider.cardinality()), wider)
+        InferenceNote.ofValues(shape.itemsOf(wider.cardinality()), wider, FileForm.isUnquoted(field) || becomesUnquoted(field, wider, shape))
                 .filter(note -> widening != WiderTypes.CELLS)
                 .forEach(note -> notes.accept(note, place.path()));
         return wider.item().equals(type.item());
@@ -318,6 +318,8 @@ final class SchemaGrowth {
                     + field.getFile().getName() + " the option (revtree.plain_spelling)");
         }
         draft.widen(field, type);
+if (becomesUnquoted(field, type, use.misfits)) { draft.set(field, Options.unquoted, true); }
+if (type.isFree() ? StoredFields.within(field).anyMatch(StoredFields::hasOwnSpelling) : type.cardinality() != InferredType.of(field).cardinality()) { notes.accept(InferenceNote.STORED_SPELLING, place.path()); }
         notes.accept(
                 InferenceNote.MIGRATION,
                 place.path() + ": " + field.getFullName() + " from "
@@ -328,7 +330,11 @@ final class SchemaGrowth {
         return type;
     }
 
-    private static boolean hasRules(FieldDescriptor field) {
+    /** Returns whether stored numbers or bools become texts that need no quotes. Stored texts may need theirs. */
+private static boolean becomesUnquoted(FieldDescriptor field, InferredType wider, DataShape shape) {
+return wider.item().equals("string") && !InferredType.of(field).item().equals("string") && shape.itemsOf(wider.cardinality()).canBeUnquoted(); }
+
+private static boolean hasRules(FieldDescriptor field) {
         return StoredFields.within(field).anyMatch(StoredFields::hasRule);
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import java.util.regex.Pattern;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredMessage;
@@ -46,7 +47,10 @@ final class SchemaInference {
     private static final Set<String> GENERIC =
             Set.of("name", "id", "type", "enabled", "description", "value", "key", "label");
 
-    private final BiConsumer<InferenceNote, String> notes;
+    /** Names of numbers for which 3.10 is not 3.1. */
+private static final Pattern VERSION = Pattern.compile("(.*_)?(version|release|firmware)");
+
+private final BiConsumer<InferenceNote, String> notes;
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
     private final GuessOptions guesses;
 
@@ -104,9 +108,8 @@ final class SchemaInference {
         shape.members.forEach((name, member) -> {
             DataPlace place = places.apply(name);
             guesses.overruleSecret(member, place);
-            if ((!isPlain || shape.has(ValueTrait.COLUMNS))
-                    && member.has(ValueTrait.SECRET)
-                    && member.isOnly(ValueTrait.NUMBER)) {
+            boolean isUnsealable = (!isPlain || shape.has(ValueTrait.COLUMNS)) && member.has(ValueTrait.SECRET);
+if (isUnsealable && member.isOnly(ValueTrait.NUMBER)) {
                 member.traits.add(ValueTrait.AMBIGUOUS); // makes it a text
             }
             InferredType type = key.contains(name) && member.isOnly(ValueTrait.TEXT)
@@ -136,7 +139,8 @@ final class SchemaInference {
         } else if (shape.has(ValueTrait.SPARED)) {
             notes.accept(InferenceNote.SPARED, place.path());
         }
-        if (guesses.staysPlain(place, type)) {
+        if (isUnquoted(type, shape)) { options.setExtension(Options.unquoted, true); }
+if (guesses.staysPlain(place, type)) {
             options.setExtension(Options.notSecret, true);
         }
         if (shape.has(ValueTrait.FILE_NAME)) {
@@ -149,7 +153,10 @@ final class SchemaInference {
         return options.build();
     }
 
-    private InferredType message(DataShape shape, DataPlace place, List<String> key) {
+    private static boolean isUnquoted(InferredType type, DataShape shape) { DataShape values = shape.itemsOf(type.cardinality());
+return type.item().equals("string") && values.hasBareLiterals() && values.canBeUnquoted(); }
+
+private InferredType message(DataShape shape, DataPlace place, List<String> key) {
         List<InferredField> fields = fields(shape, place::member, key, Set.of());
         boolean isDistinctive =
                 fields.stream().filter(field -> !GENERIC.contains(field.name())).count() >= 2;
@@ -226,7 +233,7 @@ final class SchemaInference {
         if (shape.isOnly(ValueTrait.OBJECT)) {
             return shape.members.isEmpty() ? free(InferredType.STRUCT, shape, place) : message(shape, place, List.of());
         }
-        String scalar = shape.isScalar() ? scalar(shape) : null;
+        String scalar = shape.isScalar() ? scalar(shape, place) : null;
         return scalar == null
                 ? free(shape.isOnly(ValueTrait.LIST) ? InferredType.LIST_VALUE : InferredType.VALUE, shape, place)
                 : noted(
@@ -240,7 +247,7 @@ final class SchemaInference {
     }
 
     /** Returns the scalar type of a shape; null if only free JSON holds all its values. */
-    private static @Nullable String scalar(DataShape shape) {
+    private static @Nullable String scalar(DataShape shape, DataPlace place) {
         if (shape.isOnly(ValueTrait.BOOL)) {
 
             return "bool";
@@ -253,7 +260,7 @@ final class SchemaInference {
             return shape.has(ValueTrait.BEYOND_INT32) ? "int64" : "int32";
         }
         if (shape.needsQuotes()
-                || shape.hasBoolWordsAsTexts()
+                || shape.hasBoolWordsAsTexts() || isRespelledVersion(shape, place)
                 || (shape.has(ValueTrait.SECRET) && shape.losesSpellingInDouble())) {
 
             return "string";
@@ -267,7 +274,10 @@ final class SchemaInference {
         return shape.isOnly(ValueTrait.TEXT) ? "string" : null;
     }
 
-    private InferredType free(String type, DataShape shape, DataPlace place) {
+    private static boolean isRespelledVersion(DataShape shape, DataPlace place) {
+return shape.isOnly(ValueTrait.NUMBER) && (shape.has(ValueTrait.RESPELLED) || (shape.has(ValueTrait.POINT_ZERO) && shape.has(ValueTrait.INTEGER))) && VERSION.matcher(place.name()).matches(); }
+
+private InferredType free(String type, DataShape shape, DataPlace place) {
         boolean isUnknown = shape.members.isEmpty()
                 && shape.items().findAny().isEmpty()
                 && Set.of(ValueTrait.OBJECT, ValueTrait.LIST).containsAll(shape.kinds());
@@ -278,7 +288,7 @@ final class SchemaInference {
     }
 
     private InferredType noted(InferredType type, DataShape shape, DataPlace place) {
-        InferenceNote.ofValues(shape, type).forEach(note -> notes.accept(note, place.path()));
+        InferenceNote.ofValues(shape, type, isUnquoted(type, shape)).forEach(note -> notes.accept(note, place.path()));
         return type;
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.internal.proto.json.Literals;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.UntypedScalar;
@@ -43,7 +44,13 @@ enum ValueTrait {
     NON_LITERAL_NAMES,
     /** A text that spells neither a number nor a bool. */
     NON_LITERAL,
-    /** A key that is the name of its file. Its count is that of the files which repeat it. */
+    /** A text without quotes that some readers take for a time or a symbol. */
+BARE_LITERAL,
+/** A text that is one for every reader. */
+CERTAIN_TEXT,
+/** A text that needs its quotes, such as {@code "7"}. */
+QUOTED_LITERAL,
+/** A key that is the name of its file. Its count is that of the files which repeat it. */
     FILE_NAME,
     /** The whole of a file that is a map. */
     FILE_CONTENT,
@@ -105,7 +112,8 @@ enum ValueTrait {
             if (!traits.contains(NON_LITERAL) && isNonLiteral(typed.getAsString())) {
                 traits.add(NON_LITERAL);
             }
-            SecretTexts.collect(typed.getAsString(), traits);
+            if (!Literals.isLiteral(typed.getAsString())) { traits.add(CERTAIN_TEXT); } else { traits.addAll(written.getAsJsonPrimitive().isString() ? Set.of(CERTAIN_TEXT, QUOTED_LITERAL) : Set.of(BARE_LITERAL)); }
+SecretTexts.collect(typed.getAsString(), traits);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.cli.draft.InferredType;
@@ -96,7 +97,7 @@ enum WiderTypes {
                 shape.hasAtMost(ValueTrait.TEXT)
                                 || (shape.isScalar()
                                         && (!isExactFor(shape)
-                                                || shape.hasBoolWordsAsTexts()
+                                                || FileForm.isUnquoted(field) || shape.hasBoolWordsAsTexts()
                                                 || shape.losesSpellingInDouble()))
                         ? type
                         : mixed(shape);

@@ -12,7 +12,7 @@ import io.revtree.service.text.Json;
 
 /** The members of a call that are only for an agent which writes a file. Agents have no schema, so the server compares the spellings. */
 public final class FileHints {
-    /** The wanted node as YAML, if it has integers as map keys, which JSON cannot express. */
+    /** The wanted node as YAML, if it has names or values without quotes that JSON cannot express. */
     public static final String YAML = "wanted_yaml";
 
     /** Present if the schema describes hand-written files, and the wanted node is spelled otherwise. */
@@ -38,7 +38,7 @@ public final class FileHints {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     call.path()
-                            + " has integers as map keys, which this agent would write as texts; upgrade the agent to release 0.5");
+                            + " has integers as map keys or other literals, which this agent would write as texts; upgrade the agent to release 0.5");
         }
         if (call.isNative()) {
             input.addProperty(YAML, yaml);

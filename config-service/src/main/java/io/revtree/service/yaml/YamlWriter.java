@@ -134,10 +134,11 @@ public final class YamlWriter implements JsonSink {
         writeName(isPlain(name) ? name : quoted(name));
     }
 
-    @Override
-    public void integerName(String digits) {
-        writeName(digits);
-    }
+@Override
+public void unquotedName(String literal) { writeName(literal); }
+
+@Override
+public void unquoted(String literal) { scalar(new JsonPrimitive(new YamlScalar(literal))); }
 
     private void writeName(String written) {
         Level level = levels.element();

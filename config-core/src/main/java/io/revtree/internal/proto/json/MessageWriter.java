@@ -160,7 +160,7 @@ final class MessageWriter {
             } else if (field.isMapField()) {
                 unnamed = unnamed.concat(writeMap(field, (List<?>) entry.getValue()));
             } else {
-                out.name(name(field));
+                writeName(field);
                 writeField(field, entry.getValue());
             }
         }
@@ -168,7 +168,7 @@ final class MessageWriter {
         if (form.isWhole()) {
             for (FieldDescriptor field : types.required(message.getDescriptorForType())) {
                 if (!message.hasField(field)) {
-                    out.name(name(field));
+                    writeName(field);
                     out.value(JsonNull.INSTANCE);
                 }
             }
@@ -187,7 +187,10 @@ final class MessageWriter {
         return form.isNative() || isPlain(field);
     }
 
-    /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
+    private void writeName(FieldDescriptor field) { String name = name(field);
+if (form.isNative() && Literals.isSymbol(name)) { out.unquotedName(name); } else { out.name(name); } }
+
+/** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
     private String name(FieldDescriptor field) {
         return field.toProto().hasJsonName()
                         && isPlain(field)
@@ -216,7 +219,7 @@ final class MessageWriter {
             out.value(PlainNumbers.withDecimals(Scalars.json(wrapped, wrapper.getField(wrapped)), 1));
         } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
-        } else if (value instanceof Long && hasPlainNumbers(field)) {
+        } else if (value instanceof String text && form.isNative() && Literals.isLiteral(text) && FileForm.isUnquoted(field)) { out.unquoted(text); } else if (value instanceof Long && hasPlainNumbers(field)) {
             out.value(new JsonPrimitive(Scalars.json(field, value).getAsBigInteger()));
         } else if ((value instanceof Double || value instanceof Float) && hasPlainNumbers(field)) {
             out.value(PlainNumbers.of(Scalars.json(field, value)));
@@ -237,7 +240,7 @@ final class MessageWriter {
         List<ByteString> unknown = new ArrayList<>(0);
         Map<String, Object> known = entries(map, entries, unknown::add);
         if (!known.isEmpty() || showsEmpty(map)) {
-            out.name(name(map));
+            writeName(map);
             writeEntries(map, known);
         }
         return ByteString.copyFrom(unknown);
@@ -269,7 +272,7 @@ final class MessageWriter {
         FieldDescriptor value = map.getMessageType().findFieldByName("value");
         boolean hasIntegerNames = hasPlainNumbers(map)
                 && map.getMessageType().findFieldByName("key").getDefaultValue() instanceof Number;
-        Consumer<String> names = hasIntegerNames ? out::integerName : out::name;
+        Consumer<String> names = hasIntegerNames ? out::unquotedName : out::name;
         entries.forEach((name, held) -> {
             names.accept(name);
             writeValue(value, held);

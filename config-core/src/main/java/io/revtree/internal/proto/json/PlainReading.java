@@ -17,7 +17,7 @@ final class PlainReading {
 
     private static final Pattern NO = Pattern.compile("[Nn]o|[Oo]ff");
 
-    private static final Set<String> WORDS = Set.of("true", "false", "null", "yes", "no", "on", "off");
+    
 
     private PlainReading() {}
 
@@ -42,25 +42,14 @@ final class PlainReading {
     /** Returns whether a field stores a scalar with another type, or without a final zero. */
     static boolean alters(FieldDescriptor field, JsonPrimitive json) {
         return switch (field.getJavaType()) {
-            case STRING -> !json.isString() && mayBeLiteral(json.getAsString()) && !isText(json);
+            case STRING -> Literals.isLiteral(json.getAsString()) ? json.isString() == FileForm.isUnquoted(field) : UntypedScalar.isNull(json);
             case INT, LONG, BOOLEAN -> json.isString();
             case FLOAT, DOUBLE -> json.isString() || NumberTexts.hasFinalZero(json.getAsString());
             case BYTE_STRING, ENUM, MESSAGE -> false;
         };
     }
 
-    /** Names and addresses, which most texts without quotes are, need no closer look. */
-    private static boolean mayBeLiteral(String text) {
-        return (!text.isEmpty() && Character.isLetter(text.charAt(0)))
-                ? WORDS.contains(text.toLowerCase(Locale.ROOT))
-                : text.indexOf('.') == text.lastIndexOf('.');
-    }
 
-    private static boolean isText(JsonPrimitive json) {
-        try {
-            return UntypedScalar.typed(json) instanceof JsonPrimitive typed && typed.isString();
-        } catch (UnfitJsonException e) {
-            return false; // such as yes or 0644
-        }
-    }
+
+
 }
