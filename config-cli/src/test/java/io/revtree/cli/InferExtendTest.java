@@ -355,10 +355,9 @@ class InferExtendTest {
         assertNative("/in/b", json);
     }
 
-
-@Test
-void literalsComeOutWithoutQuotesUnlessSomeFileNeedsThem() {
-String bare = """
+    @Test
+    void literalsComeOutWithoutQuotesUnlessSomeFileNeedsThem() {
+        String bare = """
         mode: 0644
         sim: 89148000000060671234
         until: 2031-01-31
@@ -369,36 +368,55 @@ String bare = """
           since: 2024-02-29T10:00:00Z
         mask: 18
         """;
-file("in/a.yaml", bare + "zip: 010\npassword: 0123");
-file("in/b.yaml", "zip: '7'");
-assertThat(shell.adopt("in").err()).containsPattern("in quotes.*\n.* zip\n.* password\n\\S");
+        file("in/a.yaml", bare + "zip: 010\npassword: 0123");
+        file("in/b.yaml", "zip: '7'");
+        assertThat(shell.adopt("in").err()).containsPattern("in quotes.*\n.* zip\n.* password\n\\S");
 
-file("later/in/c.yaml", "{mask: 022, mode: '0600'}");
-assertThat(shell.extend("later/in").err()).containsPattern("lose their quotes.*\n.* mode\n\\S");
+        file("later/in/c.yaml", "{mask: 022, mode: '0600'}");
+        assertThat(shell.extend("later/in").err()).containsPattern("lose their quotes.*\n.* mode\n\\S");
 
-assertThat(shell.run("revtree export /in/a --native --format yaml --reveal --key-file net.key").out()).isEqualTo(bare + "zip: \"010\"\npassword: \"0123\"\n");
-assertThat(shell.exported("/in/a").toString()).startsWith("{\"mode\":\"0644\",\"sim\":89148000000060671234,");
-assertThat(shell.run("revtree get /in/a --format yaml").out()).contains("mode: \"0644\"");
-file("later/in/c.yaml", "{mask: 7, mode: '0640'}");
-assertThat(shell.run("revtree infer --extend later/in").err()).contains("the stored schema fits");
-assertThat(shell.run("revtree import later/in /in").err()).contains(".mode").doesNotContain(".mask");
-}
+        assertThat(shell.run("revtree export /in/a --native --format yaml --reveal --key-file net.key")
+                        .out())
+                .isEqualTo(bare + "zip: \"010\"\npassword: \"0123\"\n");
+        assertThat(shell.exported("/in/a").toString()).startsWith("{\"mode\":\"0644\",\"sim\":89148000000060671234,");
+        assertThat(shell.run("revtree get /in/a --format yaml").out()).contains("mode: \"0644\"");
+        file("later/in/c.yaml", "{mask: 7, mode: '0640'}");
+        assertThat(shell.run("revtree infer --extend later/in").err()).contains("the stored schema fits");
+        assertThat(shell.run("revtree import later/in /in").err())
+                .contains(".mode")
+                .doesNotContain(".mask");
+    }
 
-@Test
-void aMigrationThatChangesAStoredSpellingIsNamed() {
-file("in/a.yaml", "{ratio: 1.0, count: 1}");
-shell.adopt("in");
-file("later/in/b.yaml", "{ratio: auto, count: auto}");
+    @Test
+    void aMigrationThatChangesAStoredSpellingIsNamed() {
+        file("in/a.yaml", "{ratio: 1.0, count: 1}");
+        shell.adopt("in");
+        file("later/in/b.yaml", "{ratio: auto, count: auto}");
 
-assertThat(shell.extend("later/in").err()).containsPattern("1.0 becomes 1.*\n.* ratio\n\\S");
-}
+        assertThat(shell.extend("later/in").err()).containsPattern("1.0 becomes 1.*\n.* ratio\n\\S");
+    }
 
-@Test
-void passwordsAreFoundBeforeAQualifierAndAsTheDataOfAPair() {
-file("in/a.yaml", "{password_prod: hunter2, password_db1: hunter2, password_file: /etc/Pw, pairs: [{name: Password, data: hunter2}]}");
-file("t.csv", "id,version,eol\na,6.0\nb,1.1,x\n");
+    @Test
+    void passwordsAreFoundBeforeAQualifierAndAsTheDataOfAPair() {
+        file(
+                "in/a.yaml",
+                "{password_prod: hunter2, password_db1: hunter2, password_file: /etc/Pw, pairs: [{name: Password, data: hunter2}]}");
+        file("t.csv", "id,version,eol\na,6.0\nb,1.1,x\n");
 
-assertThat(shell.adopt("in t.csv").err()).contains("short rows");
-assertThat(shell.run("revtree export").out()).doesNotContain("hunter2").contains("/etc/Pw", "\"6.0\"");
-}
+        assertThat(shell.adopt("in t.csv").err()).contains("short rows");
+        assertThat(shell.run("revtree export").out()).doesNotContain("hunter2").contains("/etc/Pw", "\"6.0\"");
+    }
+
+    @Test
+    void anEmptyFileIsNamedOnlyIfItClearsANode() {
+        file("in/a.yaml", "mtu: 1");
+        file("in/b.yaml", "");
+        shell.adopt("in");
+        file("in/a.yaml", "");
+        file("in/c.yaml", "");
+
+        assertThat(shell.run("revtree import in /in").err())
+                .contains("a.yaml is empty")
+                .doesNotContain("likewise");
+    }
 }

@@ -211,4 +211,19 @@ class ReconcileOptionsTest extends ReconciledLab {
             second.awaitPrinted("started");
         }
     }
+
+    @Test
+    void aForgottenArgumentAndAMistypedNameAreNamed() {
+        try (RunningCommand first = cli.start("reconcile", "push", "/profiles/*", "--", "true", "hunter2")) {
+            first.awaitPrinted("started");
+        }
+        try (RunningCommand second = cli.start("reconcile", "push", "/profiles/*", "--", "true")) {
+            second.awaitPrinted("changes -- true ARGUMENT to -- true,");
+            second.awaitPrinted("started");
+        }
+        try (RunningCommand third = cli.start("reconcile", "psuh", "/profiles/*", "--", "true")) {
+            third.awaitPrinted("psuh is NEW, and lacks the stored options of push");
+            third.awaitPrinted("started");
+        }
+    }
 }

@@ -140,29 +140,38 @@ class AgentStatementsTest {
     }
 
     @Test
-    void aDroppedEffectIsDriftUntilARetryAndAnAddedOneUntilTheNextCall() throws InterruptedException {
+    void anAgentThatDoesLessGetsNoCallUntilItIsCorrected() throws InterruptedException {
         fleet.run(1, push -> push, () -> {
-            AgentStatement whole = AgentStatement.parse("effects=3");
-            AgentStatement withoutFile = AgentStatement.parse("effects=2");
-            assertNoCall("s0", whole, State.APPLIED);
             tree.setVlan("s0", 2);
-            apply("s0", whole);
+            FetchedCall call = apply("s0", AgentStatement.parse("effects=3"));
             assertNoCall("s0", AgentStatement.NONE, State.APPLIED);
+            assertNoCall("s0", AgentStatement.parse("effects=2"), State.DRIFTED);
+            assertThat(tree.status("s0").error()).contains("without its --out");
+            assertNoCall("s0", call.named("effects=3"), State.APPLIED);
 
-            assertNoCall("s0", withoutFile, State.DRIFTED);
-            tree.setVlan("s0", 3);
-            apply("s0", withoutFile);
-            assertNoCall("s0", withoutFile, State.DRIFTED);
-            assertThat(tree.status("s0").error()).contains("--out");
-
+            String commit = tree.setVlan("s0", 3);
+            assertNoCall("s0", call.named("effects=1"), State.RETRYING);
             tree.reconcilers().retryAll(PUSH);
-            apply("s0", withoutFile);
-            assertNoCall("s0", withoutFile, State.APPLIED);
+            assertNoCall("s0", call.named("effects=1"), State.RETRYING);
+            assertThat(tree.status("s0").error()).contains("without its program");
+            assertThat(tree.arrival(commit).isComplete()).isFalse();
 
-            assertNoCall("s0", whole, State.DRIFTED);
-            tree.setVlan("s0", 4);
-            apply("s0", whole);
-            assertNoCall("s0", whole, State.APPLIED);
+            fleet.rest(30);
+            assertNoCall("s0", apply("s0", call.named("effects=3")).named("effects=3"), State.APPLIED);
+        });
+    }
+
+    @Test
+    void aRetryOfItsPathAcceptsAnAgentThatDoesLessAndOneThatDoesMoreHasDrifted() throws InterruptedException {
+        fleet.run(1, push -> push, () -> {
+            tree.setVlan("s0", 2);
+            apply("s0", AgentStatement.parse("effects=3"));
+
+            tree.reconcilers().retry(PUSH, path("s0"));
+            FetchedCall call = apply("s0", AgentStatement.parse("effects=1"));
+
+            assertNoCall("s0", call.named("effects=1"), State.APPLIED);
+            assertNoCall("s0", call.named("effects=3"), State.DRIFTED);
         });
     }
 

@@ -102,12 +102,10 @@ final class WantedFile implements AutoCloseable {
         } else if (Files.exists(file) && !access.mode().equals(DurableFiles.PRIVATE)) {
             DurableFiles.setMode(file, access.mode());
         }
-        if (!Files.exists(file)
-                && access.group().isEmpty()
-                && access.mode().contains(PosixFilePermission.GROUP_READ)
-                && !access.mode().containsAll(READERS)) {
+        if (!Files.exists(file) && access.group().isEmpty() && !access.mode().containsAll(READERS)) {
             log.accept(named + " is new, and will belong to " + ownAccess().owners()
-                    + "; if another user reads it, create it empty, and run chgrp");
+                    + "; if another user reads it, create it empty, and run chgrp"
+                    + (access.mode().contains(PosixFilePermission.GROUP_READ) ? "" : "; give --mode 640 too"));
         }
     }
 

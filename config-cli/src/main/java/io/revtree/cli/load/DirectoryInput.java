@@ -41,13 +41,15 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Consumer<List<String>> withMarkup;
+    private final boolean isDryRun;
     private final Terminal terminal;
 
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
 
     /** @param withMarkup hears of the files of {@link DocumentFiles#withMarkup} */
-    DirectoryInput(Path directory, Consumer<List<String>> withMarkup, Terminal terminal) {
+    DirectoryInput(Path directory, Consumer<List<String>> withMarkup, boolean isDryRun, Terminal terminal) {
+        this.isDryRun = isDryRun;
         this.withMarkup = withMarkup;
         this.directory = directory;
         this.terminal = terminal;
@@ -73,8 +75,10 @@ final class DirectoryInput implements ImportInput {
             throw Write.tooManyEdits(files.size());
         }
         List<Edit> edits = new ArrayList<>();
+        List<Path> clearing = new ArrayList<>();
         DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
         reader.readChildren(files, written -> {
+            boolean isEmpty = written.members().isEmpty();
             ChildFile file = written.asNode(place.type());
             String key = complete(file, declared);
             JsonSource text = new ParsedValue(file.text(), file.members(), "$");
@@ -91,12 +95,30 @@ final class DirectoryInput implements ImportInput {
             if (maps.putIfAbsent(child, map) != null) {
                 throw new InputException("another file is " + child + " too; rename or remove one of them");
             }
+            if (isEmpty
+                    && tree.state().exists(child.toString())
+                    && tree.state().get(child.toString(), 1).getSerializedSize() > node.getSerializedSize()) {
+                clearing.add(file.file());
+            }
             edits.add(new Edit.Put(child.toString(), node, true));
         });
         reader.refuseErrors(
                 directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
         withMarkup.accept(reader.withMarkup());
+        if (!clearing.isEmpty() && !isDryRun) {
+            confirm(clearing);
+        }
         return tree.write(edits);
+    }
+
+    /** A failed generator leaves an empty file, and a driver would pass that on to the device. */
+    private void confirm(List<Path> clearing) {
+        if (!terminal.askOrWarn(
+                Text.plain(clearing.get(0).toString()) + " is empty, so its node loses all its values"
+                        + (clearing.size() > 1 ? "; likewise " + (clearing.size() - 1) + " more" : ""),
+                "Import?")) {
+            throw new CommandFault("nothing was committed");
+        }
     }
 
     @Override

@@ -232,7 +232,8 @@ public final class ImportCommand extends CommitCommand {
             throw usage("--append, --encoding and --skip are only for tables");
         }
         if (isDirectory) {
-            return new DirectoryInput(Path.of(file), withMarkup::addAll, terminal());
+            return new DirectoryInput(
+                    Path.of(file), withMarkup::addAll, options().isDryRun(), terminal());
         }
         if (format == null && file.matches("(?is).*\\.(xlsx?|ods)")) {
             throw new CommandFault(file + " is a workbook; save its sheet as CSV, and import that");

@@ -181,4 +181,13 @@ class WantedFileTest {
             assertThat(log).singleElement().asString().contains("is new", "chgrp");
         }
     }
+
+    @Test
+    void aNewPrivateFileIsAnnounced() throws Exception {
+        try (WantedFile file = new WantedFile(folder.resolve("a.json"), null, log::add)) {
+            file.applyMode();
+        }
+
+        assertThat(log).singleElement().asString().contains("is new", "--mode 640");
+    }
 }

@@ -2,6 +2,7 @@ package io.revtree.cli.admin.reconcile;
 
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.CommandFault;
+import io.revtree.internal.workflow.report.StoredOptions;
 import io.revtree.reconciler.DriftCheck;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
@@ -12,6 +13,8 @@ import io.revtree.reconciler.internal.engine.CallInput;
 import io.revtree.reconciler.internal.engine.ProgramDriver;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -29,7 +32,9 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
 
     Driver<Message> driver(UserProgram program, ReconcilerOptions options) {
         Integer absentExit = options.absentExit();
-        return new ProgramDriver(input, options.safeguards(), target -> {
+        List<String> safeguards = new ArrayList<>(options.safeguards());
+        safeguards.add(StoredOptions.DRIVER + " " + program.outline());
+        return new ProgramDriver(input, safeguards, target -> {
             ProgramExit exit = run(program, target);
             if (absentExit != null && exit.code() == absentExit) {
                 throw new TargetAbsent(exit.error());

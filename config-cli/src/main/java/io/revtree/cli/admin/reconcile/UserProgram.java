@@ -62,6 +62,12 @@ public final class UserProgram {
         command.addAll(words.subList(1, words.size()));
     }
 
+    /** Returns the name of the program with a placeholder for each argument, since these can be secrets. */
+    String outline() {
+        return Path.of(command.get(launcher.size())).getFileName()
+                + " ARGUMENT".repeat(command.size() - launcher.size() - 1);
+    }
+
     private Path startable(String name) {
         boolean isPath = name.contains("/") || name.contains(File.separator);
         Path file = isPath ? Path.of(name).toAbsolutePath() : onPath(name);

@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.call.AgentSettings;
+import io.revtree.internal.workflow.call.AgentStatement;
 import io.revtree.internal.workflow.call.CallEnding;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.records.RecordIds;
@@ -90,6 +91,22 @@ public final class AgentEdit {
         return begun.stream()
                 .map(call -> new AgentAssignment(call, settings, isRollback.test(call)))
                 .toList();
+    }
+
+    /**
+     * Notes which kind of agent gets a call that has begun, or else fails the call and returns false. An agent that has lost its file or its
+     * program would report a success of which the service knows nothing.
+     */
+    public boolean handOver(Assignment call, AgentStatement agent) {
+        String path = call.path();
+        StatementCheck.Verdict loss =
+                StatementCheck.lostEffect(records.sightings().row(path), agent);
+        if (loss == null) {
+            records.sightings().fetched(path, agent.isLasting(), agent.effects());
+        } else {
+            end(path, call.attempt().number(), call, CallEnding.UNREPORTED, loss.text, false);
+        }
+        return loss == null;
     }
 
     /**

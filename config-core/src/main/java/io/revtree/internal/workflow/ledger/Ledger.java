@@ -243,14 +243,8 @@ public final class Ledger {
         if (change.get() != null) {
             LOG.warn("Reconciler {}: {}", name, change.get());
         }
-        // The identity is stored, so a command line can lack it unnoticed until a forget or a restore.
-        if ((stored == null || stored.header().getIdentity().isEmpty())
-                && given != null
-                && given.reads() != null
-                && !given.decidesIdentity()) {
-            LOG.info(
-                    "Reconciler {}: it has NO IDENTITY. If its driver finds a device by a field, give --identity FIELD, or replacing a node wipes its device; otherwise give --identity none",
-                    name);
+        if (given != null && given.reads() != null) {
+            StartAdvice.log(this, stored, given);
         }
     }
 

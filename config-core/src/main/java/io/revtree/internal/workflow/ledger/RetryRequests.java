@@ -29,6 +29,9 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
             if (targets.isEmpty()) {
                 throw LedgerReport.notATarget(ledger.name(), edit.records(), place);
             }
+            if (edit.records().hasAgents()) {
+                targets.forEach(edit.records().sightings()::forgetEffects);
+            }
             retry(edit, targets);
             count.set(targets.size());
         });

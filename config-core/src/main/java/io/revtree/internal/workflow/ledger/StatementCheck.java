@@ -11,6 +11,7 @@ import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.Ending;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.ledger.LedgerProtos.Sighting;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,16 @@ public final class StatementCheck {
     /** The relation of a host to the records, from the mildest to the gravest. */
     enum Verdict {
         AGREES(""),
+        NO_FILE(
+                "the agent was restarted without its --out, and gets no calls; correct its command, or accept that with revtree retry NAME PATH"),
+        NO_PROGRAM(
+                "the agent was restarted without its program, and gets no calls; correct its command, or accept that with revtree retry NAME PATH"),
+        GAINED_EFFECT("the agent has gained an --out or a program since its last call; revtree retry repeats the call"),
         CHANGED_FILE(
                 "the agent's file has changed since its last call, in content, group or mode; revtree retry repeats the call"),
         MISSED_CALL(
                 "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
-        OTHER_COMMAND(
-                "the agent was restarted with its --out or its program dropped or added; check its command, and then run revtree retry"),
+
         TWO_AGENTS(
                 "two agents serve this target, and each call reaches only one; stop the other, and run revtree retry"),
         UNKNOWN_CALL(
@@ -88,17 +93,15 @@ public final class StatementCheck {
         if (verdict == Verdict.UNKNOWN_CALL) {
             return verdict;
         }
-        if (hasTwin) {
-            verdict = Verdict.TWO_AGENTS;
-        } else if (hasOtherEffects(path, statement)) {
-            verdict = Verdict.OTHER_COMMAND;
-        }
+        verdict = hasTwin ? Verdict.TWO_AGENTS : Objects.requireNonNullElse(ofEffects(path, statement), verdict);
         if (!row.isDrifted()) {
             return verdict == Verdict.AGREES || row.device().isUncertain() || last == null ? null : verdict;
         }
-        // Only a file can mend without a call. Two agents would otherwise undo each other's verdicts with each request.
+        // Only a file or a command can mend without a call. Two agents would otherwise undo each other's verdicts with
+        // each request.
         Verdict shown = Verdict.shownBy(row);
-        boolean isMended = shown == Verdict.CHANGED_FILE
+        boolean isMended = shown != Verdict.AGREES
+                && shown.compareTo(Verdict.MISSED_CALL) < 0
                 && verdict == Verdict.AGREES
                 && statement.number() != 0
                 && statement.path().isEmpty();
@@ -119,9 +122,21 @@ public final class StatementCheck {
         return !row.isRunning() && !row.isDisputed() && !isRetried;
     }
 
-    private boolean hasOtherEffects(String path, AgentStatement statement) {
-        int known = records.sightings().row(path).getEffects();
-        return known != 0 && statement.effects() != 0 && statement.effects() != known;
+    private @Nullable Verdict ofEffects(String path, AgentStatement statement) {
+        Sighting known = records.sightings().row(path);
+        Verdict loss = lostEffect(known, statement);
+        return (loss == null && known.getEffects() != 0 && (statement.effects() & ~known.getEffects()) != 0)
+                ? Verdict.GAINED_EFFECT
+                : loss;
+    }
+
+    /** Returns the verdict on an agent that does less with a call than that of the last one; otherwise null. */
+    static @Nullable Verdict lostEffect(Sighting known, AgentStatement statement) {
+        int lost = statement.effects() == 0 ? 0 : (known.getEffects() & ~statement.effects());
+        if (lost == 0) {
+            return null;
+        }
+        return lost == AgentStatement.WRITES_FILE ? Verdict.NO_FILE : Verdict.NO_PROGRAM;
     }
 
     private Verdict ofCall(String path, AgentStatement statement, @Nullable Result last) {

@@ -78,11 +78,6 @@ public final class StatementEdit {
         return check.news(path, statement, false) == null;
     }
 
-    /** Notes which kind of agent has fetched a call. */
-    public void fetched(String path, AgentStatement statement) {
-        records.sightings().fetched(path, statement.isLasting(), statement.effects());
-    }
-
     /** Lets a target have its next call whatever its agent has stated, or will state on its return. */
     void overrule(String path) {
         TargetState row = records.state(path);

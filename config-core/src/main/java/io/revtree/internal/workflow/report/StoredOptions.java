@@ -18,10 +18,15 @@ import org.jspecify.annotations.Nullable;
 /** The options of {@code revtree reconcile} that the records of a reconciler keep, as an operator would type them. Immutable. */
 public final class StoredOptions {
 
+    /** The name of the option that outlines the driver. It is compared, but not listed, since nobody could type it. */
+    public static final String DRIVER = "--";
+
     private static final Pattern UNQUOTED = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     /** The whole text of each option, by its name. That of {@code --read} includes its path. */
     private final Map<String, String> options = new LinkedHashMap<>();
+
+    private @Nullable String driver;
 
     private StoredOptions() {}
 
@@ -39,6 +44,7 @@ public final class StoredOptions {
             reads.paths().forEach(path -> all.flag("--read " + quoted(path), true));
         }
         header.getSafeguardsList().forEach(option -> all.options.put(option.split(" ", 2)[0], option));
+        all.driver = all.options.remove(DRIVER);
         all.flag("--native", header.getNativeForm());
         all.value("--identity", header.getIdentity());
         if (header.hasAgents()) {
@@ -112,7 +118,12 @@ public final class StoredOptions {
                         ? "changes " + earlier.options.get(option.getKey()) + " to"
                                 + option.getValue().substring(option.getKey().length())
                         : "adds " + option.getValue());
-        String changes = Stream.concat(dropped, others).collect(Collectors.joining(", "));
+        Stream<String> program = (driver == null || earlier.driver == null || driver.equals(earlier.driver))
+                ? Stream.empty()
+                : Stream.of("changes " + earlier.driver + " to " + driver
+                        + ", which calls no target again without revtree retry");
+        String changes =
+                Stream.of(dropped, others, program).flatMap(part -> part).collect(Collectors.joining(", "));
         return changes.isEmpty()
                 ? null
                 : "this replaces the stored options, and " + changes

@@ -105,13 +105,17 @@ public final class Sightings {
         put(path, row(path).toBuilder().setRetried(number));
     }
 
-    /** Notes whether the agent that fetches a call will remember it, and what it does with it. Only a retry forgets earlier effects. */
+    /** Notes whether the agent that fetches a call will remember it, and what it does with it. */
     public void fetched(String path, boolean isLasting, int effects) {
         Sighting known = row(path);
-        int all = known.getRetried() == 0 ? known.getEffects() | effects : effects;
-        if (known.getIsLasting() != isLasting || known.getEffects() != all) {
-            put(path, known.toBuilder().setIsLasting(isLasting).setEffects(all));
+        if (known.getIsLasting() != isLasting || known.getEffects() != effects) {
+            put(path, known.toBuilder().setIsLasting(isLasting).setEffects(effects));
         }
+    }
+
+    /** Lets the next call go to an agent that does less than that of the last one. */
+    public void forgetEffects(String path) {
+        fetched(path, row(path).getIsLasting(), 0);
     }
 
     public void remove(String path) {

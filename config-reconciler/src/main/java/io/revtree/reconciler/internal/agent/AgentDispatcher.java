@@ -294,9 +294,10 @@ public final class AgentDispatcher implements Dispatcher {
                     .filter(path -> !checked.containsKey(path))
                     .toList();
             begun = steps.begin(checked.keySet(), path -> agent(path).fallBack).stream()
+                    .filter(each ->
+                            steps.handOver(each.call(), agent(each.call().path()).statement))
                     .map(AgentCall::new)
                     .toList();
-            begun.forEach(call -> steps.statements().fetched(call.path(), agent(call.path()).statement));
         }
 
         private WaitingAgent agent(String path) {
