@@ -213,12 +213,12 @@ class ReconcileOptionsTest extends ReconciledLab {
     }
 
     @Test
-    void aForgottenArgumentAndAMistypedNameAreNamed() {
-        try (RunningCommand first = cli.start("reconcile", "push", "/profiles/*", "--", "true", "hunter2")) {
+    void anotherArgumentAndAMistypedNameAreNamed() {
+        try (RunningCommand first = cli.start("reconcile", "push", "/profiles/*", "--", "true", "dev")) {
             first.awaitPrinted("started");
         }
-        try (RunningCommand second = cli.start("reconcile", "push", "/profiles/*", "--", "true")) {
-            second.awaitPrinted("changes -- true ARGUMENT to -- true,");
+        try (RunningCommand second = cli.start("reconcile", "push", "/profiles/*", "--", "true", "lab")) {
+            second.awaitPrinted("CHANGES the driver");
             second.awaitPrinted("started");
         }
         try (RunningCommand third = cli.start("reconcile", "psuh", "/profiles/*", "--", "true")) {

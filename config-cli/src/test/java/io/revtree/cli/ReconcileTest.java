@@ -413,7 +413,7 @@ class ReconcileTest extends ReconciledLab {
                             "reconcile", "push", "/adapters/*", "--pause-after", "1", "--store", url, "--", "true")
                     .start();
             try (BufferedReader log = push.errorReader(StandardCharsets.UTF_8)) {
-                assertThat(log.readLine()).matches("\\S+ INFO Reconciler push: .*NO IDENTITY.*");
+                assertThat(log.readLine()).matches("\\S+ WARN Reconciler push: .*NO IDENTITY.*");
                 assertThat(log.lines()
                                 .filter(line -> line.contains("started"))
                                 .findFirst()

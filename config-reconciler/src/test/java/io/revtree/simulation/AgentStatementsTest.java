@@ -151,6 +151,7 @@ class AgentStatementsTest {
 
             String commit = tree.setVlan("s0", 3);
             assertNoCall("s0", call.named("effects=1"), State.RETRYING);
+            tree.reconcilers().retry(PUSH, "/");
             tree.reconcilers().retryAll(PUSH);
             assertNoCall("s0", call.named("effects=1"), State.RETRYING);
             assertThat(tree.status("s0").error()).contains("without its program");

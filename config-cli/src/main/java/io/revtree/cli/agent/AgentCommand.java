@@ -132,7 +132,12 @@ public final class AgentCommand extends Subcommand {
                         ? null
                         : new WantedFile(outFile, mode == null ? null : mode.permissions(), this::log);
                 CallJournal journal = state == null || fallBack.isZero() ? null : new CallJournal(state);
-                LastCall last = new LastCall(name + " " + ConfigPath.parse(path), isPattern, effects(), this::log)) {
+                LastCall last = new LastCall(
+                        name + " " + ConfigPath.parse(path),
+                        isPattern,
+                        effects(),
+                        hashed(command.toString()).toString(),
+                        this::log)) {
             if (state != null) {
                 String outPath = outFile == null
                         ? ""

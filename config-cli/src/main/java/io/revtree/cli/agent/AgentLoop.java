@@ -83,7 +83,7 @@ final class AgentLoop {
     /** Undoes the file of a call in which the agent was killed. */
     private void recover(WantedFile file) throws IOException, InterruptedException {
         JsonObject call = file.interruptedCall();
-        if (call != null && !file.isLost() && !file.hasTextOf(call)) {
+        if (call != null && !file.isLost()) {
             keepEdited(call);
         }
         file.restore();
@@ -136,7 +136,9 @@ final class AgentLoop {
     }
 
     private void make(JsonObject call) throws IOException, InterruptedException {
-        if (!call.get("removed").getAsBoolean() && !driver.hasLostFile() && last.hasLeftOtherThan(driver.digest())) {
+        if (!call.get("removed").getAsBoolean()
+                && !driver.hasLostFile()
+                && (last.isUnknown() || last.hasLeftOtherThan(driver.digest()))) {
             keepEdited(call);
         }
         last.begin(call);
@@ -156,12 +158,11 @@ final class AgentLoop {
     private void keepEdited(JsonObject call) {
         WantedFile file = driver.file();
         try {
-            if (file != null) {
-                log.accept(
-                        name(call) + ": the file was changed since the last call; a copy is in " + file.keepEdited());
+            if (file != null && !file.hasTextOf(call)) {
+                log.accept(name(call) + ": the file is not that of the last call; a copy is in " + file.keepEdited());
             }
         } catch (IOException | CommandFault e) {
-            log.accept(name(call) + ": the file was changed since the last call, and cannot be copied");
+            log.accept(name(call) + ": the file is not that of the last call, and cannot be copied");
         }
     }
 

@@ -30,21 +30,26 @@ final class LastCall implements AutoCloseable {
     private final String target;
     private final boolean isOfPattern;
     private final int effects;
+    private final String program;
     private final Consumer<String> log;
     private final List<Supplier<Path>> places = new ArrayList<>();
     private @Nullable FileChannel lock;
     private boolean isLasting;
     private AgentStatement name = AgentStatement.NONE;
     private String digest = "";
+    private String lastProgram;
     private boolean isForeign;
 
     /**
      * @param target the reconciler and the path
      * @param effects as in {@link AgentStatement#effects}
+     * @param program stands for the program and its arguments
      */
-    LastCall(String target, boolean isOfPattern, int effects, Consumer<String> log) {
+    LastCall(String target, boolean isOfPattern, int effects, String program, Consumer<String> log) {
         this.target = target;
         this.effects = effects;
+        this.program = program;
+        this.lastProgram = program;
         this.isOfPattern = isOfPattern;
         this.log = log;
     }
@@ -82,7 +87,7 @@ final class LastCall implements AutoCloseable {
         if (!Files.exists(place)) {
             return;
         }
-        String[] lines = new String(Files.readAllBytes(place), StandardCharsets.UTF_8).split("\n", 3);
+        String[] lines = new String(Files.readAllBytes(place), StandardCharsets.UTF_8).split("\n", 4);
         try {
             name = AgentStatement.parse(lines[0]);
         } catch (IllegalArgumentException e) {
@@ -90,8 +95,9 @@ final class LastCall implements AutoCloseable {
             return;
         }
         digest = lines.length > 1 ? lines[1] : "";
-        if (lines.length > 2 && !lines[2].equals(target)) {
-            log.accept("the file was last written for ANOTHER TARGET, " + lines[2]
+        lastProgram = lines.length > 2 ? lines[2] : program;
+        if (lines.length > 3 && !lines[3].equals(target)) {
+            log.accept("the file was last written for ANOTHER TARGET, " + lines[3]
                     + "; if that is a slip, stop this agent before its first call");
             name = AgentStatement.NONE;
             isForeign = true;
@@ -111,14 +117,19 @@ final class LastCall implements AutoCloseable {
 
     /** Returns the statement of an agent whose file has a digest, which is empty without a file. */
     AgentStatement statement(String present) {
+        boolean hasOtherFile = digest.isEmpty() ? !present.isEmpty() : hasLeftOtherThan(present);
         return new AgentStatement(
                 name.number(),
                 name.commit(),
                 name.path(),
                 isOfPattern ? "" : process,
                 isLasting,
-                name.number() == 0 ? isForeign : (digest.isEmpty() ? !present.isEmpty() : hasLeftOtherThan(present)),
+                isUnknown() ? isForeign : (hasOtherFile || (!isOfPattern && !lastProgram.equals(program))),
                 isOfPattern ? 0 : effects);
+    }
+
+    boolean isUnknown() {
+        return name.number() == 0;
     }
 
     /** Returns whether the last call has ended with another digest of the file. A first chgrp only extends the digest, and is no change. */
@@ -137,6 +148,7 @@ final class LastCall implements AutoCloseable {
                 false,
                 0);
         name = next.header().length() > HEADER_CHARS_MAX ? AgentStatement.NONE : next;
+        lastProgram = program;
         digest = "";
         save();
     }
@@ -155,7 +167,7 @@ final class LastCall implements AutoCloseable {
 
     private void save(Path file) {
         try {
-            DurableFiles.write(file, name.header() + "\n" + digest + "\n" + target);
+            DurableFiles.write(file, name.header() + "\n" + digest + "\n" + lastProgram + "\n" + target);
         } catch (IOException e) {
             boolean unused = file.toFile().delete(); // an earlier call would look like a restored host
             warn(DurableFiles.describe(e));

@@ -76,6 +76,7 @@ class AgentLoopTest {
     private volatile Duration proxyTimeout = Duration.ZERO;
     private int number;
     private String target = "web /hosts/a";
+    private String program = "reload";
     private volatile boolean isCut;
     private volatile boolean isIdle;
 
@@ -207,7 +208,7 @@ class AgentLoopTest {
                 new CallRequest("web", "/hosts/a", FALL_BACK, false, true));
         try (WantedFile file = new WantedFile(out(), DurableFiles.PRIVATE, log::add);
                 CallJournal journal = new CallJournal(folder);
-                LastCall last = new LastCall(target, false, AgentStatement.WRITES_FILE, log::add)) {
+                LastCall last = new LastCall(target, false, AgentStatement.WRITES_FILE, program, log::add)) {
             last.keepIn(folder, "out", true);
             last.keepBeside(file);
             LocalDriver driver = new LocalDriver(file, (input, timeout) -> {
@@ -421,6 +422,19 @@ class AgentLoopTest {
         call(() -> 0);
         run();
         assertThat(statements).map(AgentStatement::hasChangedFile).containsExactly(true, false);
+        assertThat(DurableFiles.beside(out(), "edited")).hasContent("default");
+    }
+
+    @Test
+    void anotherProgramIsAChangeUntilTheNextCall() throws Exception {
+        call(() -> 0);
+        run();
+        program = "check";
+        call(() -> 0);
+        run();
+        program = "reload";
+        run();
+        assertThat(statements).map(AgentStatement::hasChangedFile).containsExactly(false, false, true, false, true);
     }
 
     @Test
@@ -511,7 +525,7 @@ class AgentLoopTest {
 
     @Test
     void aLostGroupIsAChangeUnlikeAFirstOne() throws Exception {
-        try (LastCall last = new LastCall(target, false, AgentStatement.WRITES_FILE, log::add)) {
+        try (LastCall last = new LastCall(target, false, AgentStatement.WRITES_FILE, program, log::add)) {
             last.left("abc");
             assertThat(last.hasLeftOtherThan("abc root:shop")).isFalse();
             last.left("abc root:shop");

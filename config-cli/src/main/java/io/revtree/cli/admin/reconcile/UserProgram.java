@@ -29,6 +29,7 @@ public final class UserProgram {
 
     private static final String DEFAULT_PATH = "/usr/local/bin:/usr/bin:/bin";
     private static final Pattern INTERPRETER = Pattern.compile("#![ \t]*([^ \t\n\0]+)");
+    private static final int CHECKSUMS = 1_009;
     private static final int FIRST_LINE_BYTES_MAX = 256;
     private static final long PAUSE_MILLIS_MAX = 50;
 
@@ -62,10 +63,11 @@ public final class UserProgram {
         command.addAll(words.subList(1, words.size()));
     }
 
-    /** Returns the name of the program with a placeholder for each argument, since these can be secrets. */
+    /** Returns the name of the program with a checksum of its arguments, which is too short to reveal a secret among them. */
     String outline() {
-        return Path.of(command.get(launcher.size())).getFileName()
-                + " ARGUMENT".repeat(command.size() - launcher.size() - 1);
+        List<String> arguments = command.subList(launcher.size() + 1, command.size());
+        return Path.of(command.get(launcher.size())).getFileName() + " "
+                + Math.floorMod(arguments.hashCode(), CHECKSUMS);
     }
 
     private Path startable(String name) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param path the target of this call if the agent serves a pattern; otherwise empty
  * @param process tells two agents of a single target apart; may be empty
  * @param isLasting whether its state lasts as long as its host, so that a host without a call is a new one
- * @param hasChangedFile whether its file differs from that of this call; without a call, whether no agent has written its file
+ * @param hasChangedFile whether its file or its program differs from that of this call; without a call, whether no agent has written its file
  * @param effects the sum of {@link #WRITES_FILE} and {@link #RUNS_PROGRAM} for its calls; 0 if it does not say
  */
 public record AgentStatement(

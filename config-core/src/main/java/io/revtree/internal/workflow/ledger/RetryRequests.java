@@ -29,7 +29,8 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
             if (targets.isEmpty()) {
                 throw LedgerReport.notATarget(ledger.name(), edit.records(), place);
             }
-            if (edit.records().hasAgents()) {
+            // A retry of everything is a step of each restore, and says nothing about commands.
+            if (edit.records().hasAgents() && !place.equals("/")) {
                 targets.forEach(edit.records().sightings()::forgetEffects);
             }
             retry(edit, targets);

@@ -16,7 +16,7 @@ final class StartAdvice {
     static void log(Ledger ledger, @Nullable Records stored, RolloutPolicy given) {
         String name = ledger.name();
         if ((stored == null || stored.header().getIdentity().isEmpty()) && !given.decidesIdentity()) {
-            LOG.info(
+            LOG.warn(
                     "Reconciler {}: it has NO IDENTITY. If its driver finds a device by a field, give --identity FIELD, or replacing a node wipes its device; otherwise give --identity none",
                     name);
         }

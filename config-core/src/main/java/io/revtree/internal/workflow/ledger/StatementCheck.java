@@ -28,7 +28,7 @@ public final class StatementCheck {
                 "the agent was restarted without its program, and gets no calls; correct its command, or accept that with revtree retry NAME PATH"),
         GAINED_EFFECT("the agent has gained an --out or a program since its last call; revtree retry repeats the call"),
         CHANGED_FILE(
-                "the agent's file has changed since its last call, in content, group or mode; revtree retry repeats the call"),
+                "the agent's file has changed since its last call, in content, group or mode, or the agent runs another command; revtree retry repeats the call"),
         MISSED_CALL(
                 "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
 

@@ -120,8 +120,7 @@ public final class StoredOptions {
                         : "adds " + option.getValue());
         Stream<String> program = (driver == null || earlier.driver == null || driver.equals(earlier.driver))
                 ? Stream.empty()
-                : Stream.of("changes " + earlier.driver + " to " + driver
-                        + ", which calls no target again without revtree retry");
+                : Stream.of("CHANGES the driver or its arguments, which calls no target again without revtree retry");
         String changes =
                 Stream.of(dropped, others, program).flatMap(part -> part).collect(Collectors.joining(", "));
         return changes.isEmpty()
