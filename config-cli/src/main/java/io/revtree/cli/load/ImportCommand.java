@@ -115,13 +115,17 @@ public final class ImportCommand extends CommitCommand {
         if (path != null && atPath != null) {
             throw usage("give the path once, behind FILE or with --at-path");
         }
-        String place = path != null ? path : atPath != null ? atPath : "/";
+        String place = place();
         extension.check();
         ImportInput given = read();
         input = given;
         try (TreeConnection tree = open()) {
             commit(tree, out, () -> extension.isGiven() ? extend(given, place, tree) : putAsStored(given, place, tree));
         }
+    }
+
+    private String place() {
+        return path != null ? path : atPath != null ? atPath : "/";
     }
 
     private WriteOptions options() {
@@ -271,7 +275,7 @@ public final class ImportCommand extends CommitCommand {
                                 Reversals.ofImport(tree.service(), tree.head(), outcome, input::decides),
                                 input instanceof TableInput
                                         ? List.<String>of()
-                                        : RemovedNodes.notes(outcome, tree.service(), this::onBranch))
+                                        : RemovedNodes.notes(outcome, place(), tree.service(), this::onBranch))
                         .flatMap(List::stream)
                         .toList();
     }

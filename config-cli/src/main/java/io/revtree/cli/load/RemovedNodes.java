@@ -4,8 +4,11 @@ import io.revtree.ChangeKind;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
+import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeService;
+import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
 import io.revtree.service.text.Text;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -19,14 +22,16 @@ final class RemovedNodes {
     private RemovedNodes() {}
 
     /** Returns one line if a commit that has landed removes nodes. A dry run and a review show their changes anyway. */
-    static List<String> notes(Outcome outcome, TreeService service, UnaryOperator<String> nextCommand) {
+    static List<String> notes(Outcome outcome, String place, TreeService service, UnaryOperator<String> nextCommand) {
         Commit commit = outcome.commit();
         if (commit == null || outcome.proposal() != null) {
             return List.of();
         }
         List<ConfigChange> changes;
         try {
-            changes = service.summary(commit, null, CHANGES_MAX);
+            changes = isEmpty(service.at(commit.id() + "~1"), place)
+                    ? List.of()
+                    : service.summary(commit, null, CHANGES_MAX);
         } catch (ConfigException | StoreException e) {
             return List.of(); // the commit must not appear to fail
         }
@@ -42,5 +47,20 @@ final class RemovedNodes {
                         + " that the input lacks (" + Text.plain(paths.get(0)) + (paths.size() > 1 ? " and others" : "")
                         + "); to take the import back, run "
                         + nextCommand.apply("revert " + commit.id()));
+    }
+
+    /** Returns whether a place has no nodes below it, so that a first import can remove none. */
+    private static boolean isEmpty(TreeState state, String path) {
+        if (!state.exists(path)) {
+            return true;
+        }
+        TypedPath place = state.place(path);
+        return place.isContainer()
+                ? state.count(path) == 0
+                : PathDeclaration.of(state.schema(), place.path()).children().stream()
+                        .allMatch(child -> {
+                            String below = place.path().field(child.name()).toString();
+                            return child.isContainer() ? state.count(below) == 0 : !state.exists(below);
+                        });
     }
 }
