@@ -397,14 +397,26 @@ class InferExtendTest {
     }
 
     @Test
-    void passwordsAreFoundBeforeAQualifierAndAsTheDataOfAPair() {
+    void secretsAreFoundByQualifiedNamesRandomKeysAndPairs() {
         file(
                 "in/a.yaml",
-                "{password_prod: hunter2, password_db1: hunter2, password_file: /etc/Pw, pairs: [{name: Password, data: hunter2}]}");
-        file("t.csv", "id,version,eol\na,6.0\nb,1.1,x\n");
+                "{password_prod: hunter2, password_db1: hunter2, password_file: /etc/Pw, sort_key: Name, genie_key: hunter2-faa2-4ba2-a551-1afd, es_bearer: hunter2, http_basic_auth: u:hunter2, pairs: [{name: Password, data: hunter2}]}");
 
-        assertThat(shell.adopt("in t.csv").err()).contains("short rows");
-        assertThat(shell.run("revtree export").out()).doesNotContain("hunter2").contains("/etc/Pw", "\"6.0\"");
+        shell.adopt("in");
+
+        assertThat(shell.run("revtree export").out()).doesNotContain("hunter2").contains("/etc/Pw", "Name");
+    }
+
+    @Test
+    void aTableKeepsItsVersionsAndItsOtherChangesAreNamed() {
+        file("t.csv", "id,version,eol\n1,6.0\n2,1.1,x \n");
+        assertThat(shell.adopt("t.csv").err()).contains("short rows", "outer blanks");
+        assertThat(shell.run("revtree export").out()).contains("\"6.0\"");
+
+        file("t.csv", "id,version\nA7,1\n");
+        assertThat(shell.attempt("revtree import t.csv /t --extend").err())
+                .contains("keys that cannot widen")
+                .doesNotContain("short rows", "outer blanks");
     }
 
     @Test

@@ -16,7 +16,7 @@ enum InferenceNote {
             "containers without a key, since no few columns are unique and filled in each row; import --append adds later rows"),
     MERGE_KEY("guessed merge keys; choose others with --key"),
     MAP("maps, whose entries lose their order; name others with --map-at"),
-    NEW_FIELD("new fields"),
+    NEW_FIELD("new fields, which an export has behind the stored ones"),
     OTHER_FORM("names that the native form does not have as the files do"),
     NOT_PLAIN(
             "files of the schema without option (revtree.plain_spelling), whose new fields may come out in another spelling, and refuse yes, no and numbers within secrets"),
@@ -26,19 +26,22 @@ enum InferenceNote {
     DROPPED("nulls and empty collections that an export leaves out"),
     AS_BOOL(
             "yes, no, on, off and other spellings that become true and false; if they are texts, put them into quotes, or make the field a string"),
-    AS_TEXT("values that become texts as they are written, and come out in quotes, such as 010, no, a date or :symbol; for another type, write true, false or plain numbers"),
-LOSES_QUOTES("texts such as \"7\" that lose their quotes, unless you remove (revtree.unquoted) from the field"),
+    AS_TEXT(
+            "values that become texts as they are written, and come out in quotes, such as 010, no, a date or :symbol; for another type, write true, false or plain numbers"),
+    LOSES_QUOTES("texts such as \"7\" that lose their quotes, unless you remove (revtree.unquoted) from the field"),
     RESPELLED(
             "numbers that lose their spelling, such as a final zero; if they are versions or ids, make the field a string"),
     SECRET(
-            "likely secrets, marked with (revtree.secret); look for others before the import, and correct with --secret and --no-secret"),
+            "likely secrets, marked with (revtree.secret); an import stores any others in the clear, so check, and correct with --secret and --no-secret"),
     SPARED(
             "names of secrets with only references or public keys, which stay plain; give --secret if real ones may follow"),
     NEEDS_QUOTES("free JSON that import refuses until its ambiguous values and very long numbers have quotes"),
+    NARROW_KEY("keys that cannot widen for the new values; correct these, or import all rows into a new container"),
     RENAMED_KEY("keys that a migration must rename, since a file uses their name otherwise"),
     MIGRATION("stored fields that need a migration"),
-    STORED_SPELLING("stored values whose spelling the migration changes: 1.0 becomes 1, and 010, dates and numeric names get quotes"),
-RESEALED("secrets that the migration seals again, for which it needs the private key");
+    STORED_SPELLING(
+            "stored values whose spelling the migration changes: 1.0 becomes 1, and 010, dates and numeric names get quotes"),
+    RESEALED("secrets that the migration seals again, for which it needs the private key");
 
     final String heading;
 
@@ -47,15 +50,23 @@ RESEALED("secrets that the migration seals again, for which it needs the private
     }
 
     /** Returns the findings about single values that a type refuses or changes. */
-    static Stream<InferenceNote> ofValues(DataShape values, InferredType type, boolean isUnquoted) { boolean isText = type.item().equals("string");
+    static Stream<InferenceNote> ofValues(DataShape values, InferredType type, boolean isUnquoted) {
+        boolean isText = type.item().equals("string");
         Map<InferenceNote, Boolean> applies = Map.of(
-                AS_BOOL, (type.item().equals("bool") || type.isFree()) && values.hasWithin(ValueTrait.BOOL_WORD),
-                AS_TEXT, type.isFree() ? values.hasWithin(ValueTrait.BARE_LITERAL) : (isText && !isUnquoted && values.hasBareLiterals()), LOSES_QUOTES, isText && isUnquoted && values.has(ValueTrait.QUOTED_LITERAL),
+                AS_BOOL,
+                (type.item().equals("bool") || type.isFree()) && values.hasWithin(ValueTrait.BOOL_WORD),
+                AS_TEXT,
+                type.isFree()
+                        ? values.hasWithin(ValueTrait.BARE_LITERAL)
+                        : (isText && !isUnquoted && values.hasBareLiterals()),
+                LOSES_QUOTES,
+                isText && isUnquoted && values.has(ValueTrait.QUOTED_LITERAL),
                 RESPELLED,
-                        type.item().equals(InferredType.DOUBLE_VALUE)
-                                ? values.has(ValueTrait.INTEGER) || values.has(ValueTrait.RESPELLED)
-                                : (type.isFree() || type.item().equals("double")) && values.losesSpellingInDouble(),
-                NEEDS_QUOTES, type.isFree() && values.needsQuotes());
+                type.item().equals(InferredType.DOUBLE_VALUE)
+                        ? values.has(ValueTrait.INTEGER) || values.has(ValueTrait.RESPELLED)
+                        : (type.isFree() || type.item().equals("double")) && values.losesSpellingInDouble(),
+                NEEDS_QUOTES,
+                type.isFree() && values.needsQuotes());
         return applies.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey);
     }
 }

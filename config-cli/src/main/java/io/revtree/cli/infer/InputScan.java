@@ -213,7 +213,13 @@ final class InputScan {
         CsvTable table = CsvTable.read(file.bytes().toByteArray(), file.name(), file.charset(), isHeading)
                 .without(file.skipped());
         table.notes().forEach(note -> notes.accept(InferenceNote.TABLE, note));
-if (table.rows().stream().anyMatch(row -> row.cells().size() < table.header().cells().size())) { notes.accept(InferenceNote.TABLE, file.name() + ": short rows get empty cells in an export"); }
+        if (table.isTrimmed()) {
+            notes.accept(InferenceNote.TABLE, file.name() + ": cells lose their outer blanks, unless they have quotes");
+        }
+        if (table.rows().stream()
+                .anyMatch(row -> row.cells().size() < table.header().cells().size())) {
+            notes.accept(InferenceNote.TABLE, file.name() + ": short rows get empty cells in an export");
+        }
         if (declared != null && table.header().cells().stream().noneMatch(isHeading.or("_path"::equalsIgnoreCase))) {
             // The row may have secrets, which must not become the names of fields.
             throw new CommandFault(file.name() + " has no heading that is a field of "

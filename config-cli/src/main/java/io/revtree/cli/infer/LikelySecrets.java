@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The guess which values are secrets. In doubt a value is one, since a mark is easier to remove than a password in the history. */
 final class LikelySecrets {
     private static final Pattern SECRET = Pattern.compile(
-            "(passwor[dt]|passwd|passphrase|passcode|secret|token|cred(ential)?|master_?auth|psk|(?<!by|com|sur|multi|over)pass|pwd?"
+            "(passwor[dt]|passwd|passphrase|passcode|secret|token|cred(ential)?|(master|basic|redis)_?auth|bearer|psk|(?<!by|com|sur|multi|over)pass|pwd?"
                     + "|(^|_)pin|^(proxy_|http_)?authorization|^cookie"
                     + "|(api|app|access|account|activation|admin|auth|authentication|client|data|deploy|encryption|hmac|integration|jwt|licen[cs]e|master|md5"
                     + "|ntp|pass|priv|private|radius|registration|routing|secret|server|service|session|shared|signing|ssh|ssl|tacacs|tls|user|wep|wifi|wireless|wlan|wpa)_?key"
@@ -45,7 +45,8 @@ final class LikelySecrets {
             "hook",
             "slack",
             "community",
-            "cookie");
+            "cookie",
+            "bearer");
 
     /** Names of references to secrets, and of settings for them. */
     private static final Pattern REFERENCE = Pattern.compile(
@@ -62,9 +63,11 @@ final class LikelySecrets {
             Pattern.compile("(user)?name|namespace|type|file|path|id|provider|source|target|mode");
 
     /** Names such as password_db1, unless the last word is that of a setting. */
-private static final Pattern PASSWORD_OF = Pattern.compile("(.*_)?pass(word|wd|phrase)_(?!" + SETTING + "|secret|key|ref|env|ur[il]|command|cmd|policy|pattern|regex|algorithm|enc|auth|field|label|prompt|reset)[^_]+");
+    private static final Pattern PASSWORD_OF = Pattern.compile(
+            "(.*_)?pass(word|wd|phrase)_(?!" + SETTING
+                    + "|secret|key|ref|env|ur[il]|command|cmd|policy|pattern|regex|algorithm|enc|auth|field|label|prompt|reset)[^_]+");
 
-/** Owners of a member {@code key} that is the name of something, or public. */
+    /** Owners of a member {@code key} that is the name of something, or public. */
     private static final Pattern KEY_OWNER =
             Pattern.compile("existing|public|authorized|(^|_)(ref|label|tag|selector|toleration|taint|expression)s?$");
 
@@ -87,8 +90,15 @@ private static final Pattern PASSWORD_OF = Pattern.compile("(.*_)?pass(word|wd|p
      * @param scalars returns a scalar member of the object as a text; null for other names
      */
     static void markByContent(DataShape shape, Function<String, @Nullable String> scalars) {
-        for (String member : List.of("value", "data", "default")) { String value = scalars.apply(member);
-if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) { shape.member(member).traits.add(ValueTrait.SECRET); } }
+        for (String member : List.of("value", "data", "default")) {
+            String value = scalars.apply(member);
+            if (value != null
+                    && Stream.of("name", "key")
+                            .map(scalars)
+                            .anyMatch(name -> name != null && SecretTexts.isSecretVariable(name, value))) {
+                shape.member(member).traits.add(ValueTrait.SECRET);
+            }
+        }
         DataShape data = shape.members.get("data");
         if (data != null && "Secret".equals(scalars.apply("kind"))) {
             markScalars(data.becomeMap());
@@ -153,7 +163,10 @@ if (value != null && Stream.of("name", "key").map(scalars).anyMatch(name -> name
             case "auth" -> place.names().contains("auths");
             case "community", "communities" -> isSnmp;
             case "name" -> isSnmp && parent.endsWith("community");
-            default -> member.has(ValueTrait.OPAQUE) && PASSWORD_OF.matcher(name).matches() && !REFERENCE.matcher(name).find();
+            default ->
+                ((member.has(ValueTrait.OPAQUE) && PASSWORD_OF.matcher(name).matches())
+                                || (member.has(ValueTrait.RANDOM) && name.endsWith("_key")))
+                        && !REFERENCE.matcher(name).find();
         };
     }
 

@@ -172,6 +172,9 @@ final class SchemaGrowth {
                 notes.accept(InferenceNote.OTHER_FORM, place.path() + " becomes " + StoredFields.spelling(field));
             }
             if (node != null && node.keyFields().contains(field.getName())) {
+                if (areColumns && !WiderTypes.CELLS.of(field, member).equals(InferredType.of(field))) {
+                    notes.accept(InferenceNote.NARROW_KEY, place.path());
+                }
                 return; // a key can neither widen nor be secret, so the import judges its values
             }
             PathDeclaration child = node == null ? null : node.child(field.getName());
@@ -214,7 +217,10 @@ final class SchemaGrowth {
         if (shape.losesValuesIn(wider)) {
             notes.accept(InferenceNote.DROPPED, place.path());
         }
-        InferenceNote.ofValues(shape.itemsOf(wider.cardinality()), wider, FileForm.isUnquoted(field) || becomesUnquoted(field, wider, shape))
+        InferenceNote.ofValues(
+                        shape.itemsOf(wider.cardinality()),
+                        wider,
+                        FileForm.isUnquoted(field) || becomesUnquoted(field, wider, shape))
                 .filter(note -> widening != WiderTypes.CELLS)
                 .forEach(note -> notes.accept(note, place.path()));
         return wider.item().equals(type.item());
@@ -318,8 +324,14 @@ final class SchemaGrowth {
                     + field.getFile().getName() + " the option (revtree.plain_spelling)");
         }
         draft.widen(field, type);
-if (becomesUnquoted(field, type, use.misfits)) { draft.set(field, Options.unquoted, true); }
-if (type.isFree() ? StoredFields.within(field).anyMatch(StoredFields::hasOwnSpelling) : type.cardinality() != InferredType.of(field).cardinality()) { notes.accept(InferenceNote.STORED_SPELLING, place.path()); }
+        if (becomesUnquoted(field, type, use.misfits)) {
+            draft.set(field, Options.unquoted, true);
+        }
+        if (type.isFree()
+                ? StoredFields.within(field).anyMatch(StoredFields::hasOwnSpelling)
+                : type.cardinality() != InferredType.of(field).cardinality()) {
+            notes.accept(InferenceNote.STORED_SPELLING, place.path());
+        }
         notes.accept(
                 InferenceNote.MIGRATION,
                 place.path() + ": " + field.getFullName() + " from "
@@ -331,10 +343,13 @@ if (type.isFree() ? StoredFields.within(field).anyMatch(StoredFields::hasOwnSpel
     }
 
     /** Returns whether stored numbers or bools become texts that need no quotes. Stored texts may need theirs. */
-private static boolean becomesUnquoted(FieldDescriptor field, InferredType wider, DataShape shape) {
-return wider.item().equals("string") && !InferredType.of(field).item().equals("string") && shape.itemsOf(wider.cardinality()).canBeUnquoted(); }
+    private static boolean becomesUnquoted(FieldDescriptor field, InferredType wider, DataShape shape) {
+        return wider.item().equals("string")
+                && !InferredType.of(field).item().equals("string")
+                && shape.itemsOf(wider.cardinality()).canBeUnquoted();
+    }
 
-private static boolean hasRules(FieldDescriptor field) {
+    private static boolean hasRules(FieldDescriptor field) {
         return StoredFields.within(field).anyMatch(StoredFields::hasRule);
     }
 

@@ -32,6 +32,9 @@ final class SecretTexts {
 
     private static final Pattern WORDS = Pattern.compile("[a-z]++([-_.]([a-z]++|\\d{1,3}+)){0,9}");
 
+    private static final int RANDOM_LENGTH_MIN = 20;
+    private static final Pattern RANDOM = Pattern.compile("(?=(\\D*+\\d){3})(?!/)[\\w+/-]++=*+");
+
     private SecretTexts() {}
 
     /** Adds the traits of a text to those of its place. */
@@ -42,6 +45,12 @@ final class SecretTexts {
         }
         if (!traits.contains(ValueTrait.SECRET) && isSecret(text)) {
             traits.add(ValueTrait.SECRET);
+        }
+        if (text.length() >= RANDOM_LENGTH_MIN
+                && !traits.contains(ValueTrait.RANDOM)
+                && RANDOM.matcher(text).matches()
+                && !isPublic(text)) {
+            traits.add(ValueTrait.RANDOM);
         }
         if (!traits.contains(ValueTrait.OPAQUE)) {
             traits.add(

@@ -1,8 +1,8 @@
 package io.revtree.cli.infer;
 
-import io.revtree.internal.proto.json.Literals;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
+import io.revtree.internal.proto.json.Literals;
 import io.revtree.internal.proto.json.UntypedScalar;
 import java.math.BigInteger;
 import java.util.EnumSet;
@@ -45,12 +45,12 @@ enum ValueTrait {
     /** A text that spells neither a number nor a bool. */
     NON_LITERAL,
     /** A text without quotes that some readers take for a time or a symbol. */
-BARE_LITERAL,
-/** A text that is one for every reader. */
-CERTAIN_TEXT,
-/** A text that needs its quotes, such as {@code "7"}. */
-QUOTED_LITERAL,
-/** A key that is the name of its file. Its count is that of the files which repeat it. */
+    BARE_LITERAL,
+    /** A text that is one for every reader. */
+    CERTAIN_TEXT,
+    /** A text that needs its quotes, such as {@code "7"}. */
+    QUOTED_LITERAL,
+    /** A key that is the name of its file. Its count is that of the files which repeat it. */
     FILE_NAME,
     /** The whole of a file that is a map. */
     FILE_CONTENT,
@@ -62,6 +62,8 @@ QUOTED_LITERAL,
     WORDS,
     /** A text that is neither empty, {@link #PUBLIC} nor {@link #WORDS}. */
     OPAQUE,
+    /** A long text of letters and digits, such as a UUID, that is not {@link #PUBLIC}. */
+    RANDOM,
     /** A place with the name of a secret that has only {@link #PUBLIC} texts. */
     SPARED,
     /** An object whose members have been searched for secrets. */
@@ -112,8 +114,15 @@ QUOTED_LITERAL,
             if (!traits.contains(NON_LITERAL) && isNonLiteral(typed.getAsString())) {
                 traits.add(NON_LITERAL);
             }
-            if (!Literals.isLiteral(typed.getAsString())) { traits.add(CERTAIN_TEXT); } else { traits.addAll(written.getAsJsonPrimitive().isString() ? Set.of(CERTAIN_TEXT, QUOTED_LITERAL) : Set.of(BARE_LITERAL)); }
-SecretTexts.collect(typed.getAsString(), traits);
+            if (!Literals.isLiteral(typed.getAsString())) {
+                traits.add(CERTAIN_TEXT);
+            } else {
+                traits.addAll(
+                        written.getAsJsonPrimitive().isString()
+                                ? Set.of(CERTAIN_TEXT, QUOTED_LITERAL)
+                                : Set.of(BARE_LITERAL));
+            }
+            SecretTexts.collect(typed.getAsString(), traits);
         }
     }
 

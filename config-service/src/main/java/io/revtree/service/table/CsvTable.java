@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param header the row of the headings, some of which can be empty
  * @param rows the rows below it that are not empty
  * @param notes the guesses that the user should hear of
+ * @param isTrimmed whether a cell has lost blanks
  */
-public record CsvTable(Row header, List<Row> rows, List<String> notes) {
-
+public record CsvTable(Row header, List<Row> rows, List<String> notes, boolean isTrimmed) {
     private static final String SEPARATORS = ",;\t|";
 
     /** The first line by which a file tells Excel its separator. It is not a row. */
@@ -46,12 +46,17 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
     /** The number of rows from which the separator and the header are told. */
     private static final int SAMPLE_ROWS = 100;
 
-    private static final FieldModifier WITHOUT_BLANKS = new FieldModifier() {
+    /** The removal of the blanks around cells without quotes. */
+    private static final class Trimming implements FieldModifier {
+        boolean hasTrimmed;
+
         @Override
         public String modify(long line, int column, boolean isQuoted, String cell) {
-            return isQuoted ? cell : Cells.stripped(cell);
+            String text = isQuoted ? cell : Cells.stripped(cell);
+            hasTrimmed |= text.length() < cell.length();
+            return text;
         }
-    };
+    }
 
     /**
      * One row.
@@ -108,7 +113,8 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
                         .thenComparingInt(Dialect::columns))
                 .orElseThrow();
         List<Row> rows = new ArrayList<>();
-        int broken = parse(text, dialect.separator, Integer.MAX_VALUE, rows);
+        Trimming trimming = new Trimming();
+        int broken = parse(text, dialect.separator, trimming, Integer.MAX_VALUE, rows);
         if (broken > 0) {
             throw new InputException(
                     name + ", row " + broken
@@ -128,7 +134,7 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
             notes.add(name + ": row " + last.number + " counts the rows, and is skipped");
             below.remove(below.size() - 1);
         }
-        CsvTable table = new CsvTable(header, below, notes);
+        CsvTable table = new CsvTable(header, below, notes, trimming.hasTrimmed);
         if (!table.hasRowNumbers()) {
             return table;
         }
@@ -172,7 +178,8 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
                                 .map(emptied)
                                 .filter(row -> row.width() > 0)
                                 .toList(),
-                        notes);
+                        notes,
+                        isTrimmed);
     }
 
     private static String decoded(byte[] bytes, String name, @Nullable Charset given, List<String> notes) {
@@ -193,7 +200,7 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
 
     private static Dialect dialect(String text, char separator, Predicate<String> isKnown) {
         List<Row> sample = new ArrayList<>();
-        int unused = parse(text, separator, SAMPLE_ROWS, sample);
+        int unused = parse(text, separator, new Trimming(), SAMPLE_ROWS, sample);
         List<Row> even = sample.stream()
                 .filter(row -> row.width() > 1)
                 .collect(Collectors.groupingBy(row -> row.cells.size()))
@@ -222,7 +229,7 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
     }
 
     /** Adds the rows that are not empty to a list, up to a limit. Returns the number of a malformed row, at which it stops, or else 0. */
-    private static int parse(String text, char separator, int limit, List<Row> rows) {
+    private static int parse(String text, char separator, Trimming trimming, int limit, List<Row> rows) {
         Iterator<CsvRecord> records = CsvReader.builder()
                 .fieldSeparator(separator)
                 .skipEmptyLines(false)
@@ -230,7 +237,7 @@ public record CsvTable(Row header, List<Row> rows, List<String> notes) {
                 .trimWhitespacesAroundQuotes(true)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .build(CsvRecordHandler.of(cells -> cells.fieldModifier(WITHOUT_BLANKS)), text)
+                .build(CsvRecordHandler.of(cells -> cells.fieldModifier(trimming)), text)
                 .iterator();
         int number = 1;
         try {
