@@ -163,6 +163,19 @@ class AgentStatementsTest {
     }
 
     @Test
+    void aCanaryWhoseAgentDoesLessPassesNoWave() throws InterruptedException {
+        fleet.run(2, push -> push.waves("1,100%"), () -> {
+            tree.setVlan("s0", 2);
+            FetchedCall call = apply("s0", AgentStatement.parse("effects=3"));
+
+            tree.setMtu(1600);
+
+            assertNoCall("s0", call.named("effects=1"), State.RETRYING);
+            assertThat(ask("s1", AgentStatement.NONE)).isNull();
+        });
+    }
+
+    @Test
     void aRetryOfItsPathAcceptsAnAgentThatDoesLessAndOneThatDoesMoreHasDrifted() throws InterruptedException {
         fleet.run(1, push -> push, () -> {
             tree.setVlan("s0", 2);

@@ -31,7 +31,6 @@ public final class StatementCheck {
                 "the agent's file has changed since its last call, in content, group or mode, or the agent runs another command; revtree retry repeats the call"),
         MISSED_CALL(
                 "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
-
         TWO_AGENTS(
                 "two agents serve this target, and each call reaches only one; stop the other, and run revtree retry"),
         UNKNOWN_CALL(
@@ -97,8 +96,8 @@ public final class StatementCheck {
         if (!row.isDrifted()) {
             return verdict == Verdict.AGREES || row.device().isUncertain() || last == null ? null : verdict;
         }
-        // Only a file or a command can mend without a call. Two agents would otherwise undo each other's verdicts with
-        // each request.
+        // Only a file or a command can mend without a call.
+        // Two agents would otherwise undo each other's verdicts with each request.
         Verdict shown = Verdict.shownBy(row);
         boolean isMended = shown != Verdict.AGREES
                 && shown.compareTo(Verdict.MISSED_CALL) < 0
