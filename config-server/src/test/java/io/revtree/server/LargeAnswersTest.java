@@ -119,7 +119,7 @@ class LargeAnswersTest {
     @Test
     void aStreamThatMeetsDamageBreaksOff() {
         // With its tag and length, since the random digits of an earlier device's sealed text can spell the bare key.
-        String lastKey = Device.newBuilder().setId("d99").build().toByteString().toStringUtf8();
+        String lastKey = "\n\3" + "d99";
         try (Stream<BlobId> ids = store.scanBlobs()) {
             store.readBlobs(ids.toList()).forEach((id, bytes) -> {
                 String text = new String(bytes, StandardCharsets.UTF_8);
