@@ -147,13 +147,16 @@ final class AdminCommands {
     /** Makes free JSON of a text. A secret is sealed anew by that. */
     void widen(Step step) {
         String field = step.choose("field", List.of("pw", "note"));
-        
+
         Values before = product.plain(MAIN);
         Schema stored = product.root().at(MAIN).schema();
         SchemaDraft draft = new SchemaDraft(stored);
         draft.widen(
                 stored.typesOf("/sites/*/devs/*").get(0).findFieldByName(field), InferredType.of(InferredType.VALUE));
-        mostlyPaused(step, "revtree migrate --schema widened-" + field + ".proto", () -> product.migrate(MAIN, Migration.to(Schema.of(draft.files(), "Net")), true));
+        mostlyPaused(
+                step,
+                "revtree migrate --schema widened-" + field + ".proto",
+                () -> product.migrate(MAIN, Migration.to(Schema.of(draft.files(), "Net")), true));
         withOwnSchema.add(MAIN);
         Intent.exactly(Map.of()).check(before, product.plain(MAIN));
         history.migrated();
@@ -165,7 +168,7 @@ final class AdminCommands {
         left.removeAll(product.removedFields(branch));
         boolean renumbers = step.chance("renumber", 50);
         String field = step.choose("field", renumbers ? List.of("ip", "vlan", "note", "prof") : left);
-        
+
         boolean isNamed = step.chance("named", 60);
         String name = "v" + step.number();
         String command = "revtree migrate --schema "
@@ -173,7 +176,7 @@ final class AdminCommands {
                 + (isNamed ? " --name " + name : "")
                 + CheckedCalls.flags(branch, null);
         Values before = product.plain(branch);
-mostlyPaused(step, command, () -> {
+        mostlyPaused(step, command, () -> {
             Schema stored = product.root().at(branch).schema();
             Migration migration = renumbers
                     ? Migration.to(changed(
@@ -201,15 +204,23 @@ mostlyPaused(step, command, () -> {
     }
 
     /** Runs a migration, which due targets would refuse without a pause. */
-private void mostlyPaused(Step step, String command, Runnable migration) {
-Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
-boolean pauses = step.chance("pause", 80) && reconcilers.status(PUSH).paused() == null;
-log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
-if (pauses) { reconcilers.list().forEach(each -> reconcilers.pause(each.name(), "admin")); // the hosts resume their own
-}
-try { migration.run(); } finally { if (pauses) { reconcilers.resume(PUSH); } } }
+    private void mostlyPaused(Step step, String command, Runnable migration) {
+        Reconcilers reconcilers = product.as(User.ADMIN).reconcilers();
+        boolean pauses = step.chance("pause", 80) && reconcilers.status(PUSH).paused() == null;
+        log(step, pauses ? "revtree pause push; " + command + "; revtree resume push" : command);
+        if (pauses) {
+            reconcilers.list().forEach(each -> reconcilers.pause(each.name(), "admin")); // the hosts resume their own
+        }
+        try {
+            migration.run();
+        } finally {
+            if (pauses) {
+                reconcilers.resume(PUSH);
+            }
+        }
+    }
 
-/** Restarts each program that has migrated the main branch. A lost name shows as a commit or a refusal. */
+    /** Restarts each program that has migrated the main branch. A lost name shows as a commit or a refusal. */
     void restartEarlierPrograms() {
         Commit head = product.root().findBranch(MAIN);
         namedOnMain.forEach(migration -> product.startWith(MAIN, migration));

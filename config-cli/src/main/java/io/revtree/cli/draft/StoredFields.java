@@ -1,9 +1,9 @@
 package io.revtree.cli.draft;
 
-import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.options.Options;
 import io.revtree.options.RulesProto;
 import io.revtree.service.table.Cells;
@@ -107,8 +107,11 @@ public final class StoredFields {
                 .contains(1L);
     }
 
-
-/** Returns whether the native form spells the values or names of a field otherwise than free JSON would. */
-public static boolean hasOwnSpelling(FieldDescriptor field) { InferredType type = InferredType.of(field);
-return FileForm.isUnquoted(field) || type.item().equals(InferredType.DOUBLE_VALUE) || type.cardinality() == InferredType.Cardinality.INTEGER_MAP; }
+    /** Returns whether the native form spells the values or names of a field otherwise than free JSON would. */
+    public static boolean hasOwnSpelling(FieldDescriptor field) {
+        InferredType type = InferredType.of(field);
+        return FileForm.isUnquoted(field)
+                || type.item().equals(InferredType.DOUBLE_VALUE)
+                || type.cardinality() == InferredType.Cardinality.INTEGER_MAP;
+    }
 }

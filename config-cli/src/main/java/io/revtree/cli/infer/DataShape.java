@@ -250,12 +250,16 @@ final class DataShape {
     }
 
     /** Returns whether a value has no quotes, and would be another one with them. */
-boolean hasBareLiterals() { return has(ValueTrait.BARE_LITERAL) || !hasAtMost(ValueTrait.TEXT); }
+    boolean hasBareLiterals() {
+        return has(ValueTrait.BARE_LITERAL) || !hasAtMost(ValueTrait.TEXT);
+    }
 
-/** Returns whether a string field can write these values without quotes. Texts and passwords may look like numbers one day. */
-boolean canBeUnquoted() { return !has(ValueTrait.CERTAIN_TEXT) && !has(ValueTrait.SECRET); }
+    /** Returns whether a string field can write these values without quotes. Texts and passwords may look like numbers one day. */
+    boolean canBeUnquoted() {
+        return !has(ValueTrait.CERTAIN_TEXT) && !has(ValueTrait.SECRET);
+    }
 
-/** Returns whether a yes or a no is more likely one text among others, as in a list of languages. */
+    /** Returns whether a yes or a no is more likely one text among others, as in a list of languages. */
     boolean hasBoolWordsAsTexts() {
         return has(ValueTrait.TEXT)
                 && has(ValueTrait.BOOL_WORD)

@@ -1,6 +1,5 @@
 package io.revtree.cli.infer;
 
-import java.util.regex.Pattern;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredMessage;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +48,9 @@ final class SchemaInference {
             Set.of("name", "id", "type", "enabled", "description", "value", "key", "label");
 
     /** Names of numbers for which 3.10 is not 3.1. */
-private static final Pattern VERSION = Pattern.compile("(.*_)?(version|release|firmware)");
+    private static final Pattern VERSION = Pattern.compile("(.*_)?(version|release|firmware)");
 
-private final BiConsumer<InferenceNote, String> notes;
+    private final BiConsumer<InferenceNote, String> notes;
     private final Map<Signature, InferredMessage> messages = new HashMap<>();
     private final GuessOptions guesses;
 
@@ -109,7 +109,7 @@ private final BiConsumer<InferenceNote, String> notes;
             DataPlace place = places.apply(name);
             guesses.overruleSecret(member, place);
             boolean isUnsealable = (!isPlain || shape.has(ValueTrait.COLUMNS)) && member.has(ValueTrait.SECRET);
-if (isUnsealable && member.isOnly(ValueTrait.NUMBER)) {
+            if (isUnsealable && member.isOnly(ValueTrait.NUMBER)) {
                 member.traits.add(ValueTrait.AMBIGUOUS); // makes it a text
             }
             InferredType type = key.contains(name) && member.isOnly(ValueTrait.TEXT)
@@ -139,8 +139,10 @@ if (isUnsealable && member.isOnly(ValueTrait.NUMBER)) {
         } else if (shape.has(ValueTrait.SPARED)) {
             notes.accept(InferenceNote.SPARED, place.path());
         }
-        if (isUnquoted(type, shape)) { options.setExtension(Options.unquoted, true); }
-if (guesses.staysPlain(place, type)) {
+        if (isUnquoted(type, shape)) {
+            options.setExtension(Options.unquoted, true);
+        }
+        if (guesses.staysPlain(place, type)) {
             options.setExtension(Options.notSecret, true);
         }
         if (shape.has(ValueTrait.FILE_NAME)) {
@@ -153,10 +155,12 @@ if (guesses.staysPlain(place, type)) {
         return options.build();
     }
 
-    private static boolean isUnquoted(InferredType type, DataShape shape) { DataShape values = shape.itemsOf(type.cardinality());
-return type.item().equals("string") && values.hasBareLiterals() && values.canBeUnquoted(); }
+    private static boolean isUnquoted(InferredType type, DataShape shape) {
+        DataShape values = shape.itemsOf(type.cardinality());
+        return type.item().equals("string") && values.hasBareLiterals() && values.canBeUnquoted();
+    }
 
-private InferredType message(DataShape shape, DataPlace place, List<String> key) {
+    private InferredType message(DataShape shape, DataPlace place, List<String> key) {
         List<InferredField> fields = fields(shape, place::member, key, Set.of());
         boolean isDistinctive =
                 fields.stream().filter(field -> !GENERIC.contains(field.name())).count() >= 2;
@@ -260,7 +264,8 @@ private InferredType message(DataShape shape, DataPlace place, List<String> key)
             return shape.has(ValueTrait.BEYOND_INT32) ? "int64" : "int32";
         }
         if (shape.needsQuotes()
-                || shape.hasBoolWordsAsTexts() || isRespelledVersion(shape, place)
+                || shape.hasBoolWordsAsTexts()
+                || isRespelledVersion(shape, place)
                 || (shape.has(ValueTrait.SECRET) && shape.losesSpellingInDouble())) {
 
             return "string";
@@ -275,9 +280,13 @@ private InferredType message(DataShape shape, DataPlace place, List<String> key)
     }
 
     private static boolean isRespelledVersion(DataShape shape, DataPlace place) {
-return shape.isOnly(ValueTrait.NUMBER) && (shape.has(ValueTrait.RESPELLED) || (shape.has(ValueTrait.POINT_ZERO) && shape.has(ValueTrait.INTEGER))) && VERSION.matcher(place.name()).matches(); }
+        return shape.isOnly(ValueTrait.NUMBER)
+                && (shape.has(ValueTrait.RESPELLED)
+                        || (shape.has(ValueTrait.POINT_ZERO) && shape.has(ValueTrait.INTEGER)))
+                && VERSION.matcher(place.name()).matches();
+    }
 
-private InferredType free(String type, DataShape shape, DataPlace place) {
+    private InferredType free(String type, DataShape shape, DataPlace place) {
         boolean isUnknown = shape.members.isEmpty()
                 && shape.items().findAny().isEmpty()
                 && Set.of(ValueTrait.OBJECT, ValueTrait.LIST).containsAll(shape.kinds());

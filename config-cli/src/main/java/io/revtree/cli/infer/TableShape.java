@@ -117,7 +117,7 @@ final class TableShape {
             }
         }
         column.traits.add(ValueTrait.CERTAIN_TEXT); // quotes mean nothing in a table
-column.traits.add(ValueTrait.INTEGER); // a spreadsheet does not tell 60 from 60.0
+        column.traits.add(ValueTrait.INTEGER); // a spreadsheet does not tell 60 from 60.0
         if (names.size() == 1 && cells.size() == table.rows().size()) {
             filled.put(names.get(0), position);
         }

@@ -1,11 +1,11 @@
 package io.revtree.cli.infer;
 
-import io.revtree.internal.proto.json.FileForm;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.cli.draft.StoredFields;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.service.table.CsvTable;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -97,7 +97,8 @@ enum WiderTypes {
                 shape.hasAtMost(ValueTrait.TEXT)
                                 || (shape.isScalar()
                                         && (!isExactFor(shape)
-                                                || FileForm.isUnquoted(field) || shape.hasBoolWordsAsTexts()
+                                                || FileForm.isUnquoted(field)
+                                                || shape.hasBoolWordsAsTexts()
                                                 || shape.losesSpellingInDouble()))
                         ? type
                         : mixed(shape);

@@ -46,7 +46,9 @@ final class OptionText {
             Options.FILE_CONTENT_FIELD_NUMBER,
             "file_content",
             Options.NOT_SECRET_FIELD_NUMBER,
-            "not_secret", Options.UNQUOTED_FIELD_NUMBER, "unquoted");
+            "not_secret",
+            Options.UNQUOTED_FIELD_NUMBER,
+            "unquoted");
 
     /** Features of languages, by the numbers of their extensions. */
     private static final Map<Integer, String> LANGUAGES =

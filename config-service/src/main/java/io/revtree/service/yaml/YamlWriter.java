@@ -134,11 +134,15 @@ public final class YamlWriter implements JsonSink {
         writeName(isPlain(name) ? name : quoted(name));
     }
 
-@Override
-public void unquotedName(String literal) { writeName(literal); }
+    @Override
+    public void unquotedName(String literal) {
+        writeName(literal);
+    }
 
-@Override
-public void unquoted(String literal) { scalar(new JsonPrimitive(new YamlScalar(literal))); }
+    @Override
+    public void unquoted(String literal) {
+        scalar(new JsonPrimitive(new YamlScalar(literal)));
+    }
 
     private void writeName(String written) {
         Level level = levels.element();

@@ -22,13 +22,16 @@ public final class FileForm {
     }
 
     /** Returns whether files have the {@link Literals} of a field, or of the values of a map, without quotes. */
-public static boolean isUnquoted(FieldDescriptor field) {
-Descriptor owner = field.getContainingType();
-return owner.getOptions().getMapEntry()
-? owner.getContainingType().getFields().stream().anyMatch(map -> map.isMapField() && map.getMessageType().equals(owner) && isUnquoted(map))
-: isSet(field.getOptions(), Options.unquoted); }
+    public static boolean isUnquoted(FieldDescriptor field) {
+        Descriptor owner = field.getContainingType();
+        return owner.getOptions().getMapEntry()
+                ? owner.getContainingType().getFields().stream()
+                        .anyMatch(
+                                map -> map.isMapField() && map.getMessageType().equals(owner) && isUnquoted(map))
+                : isSet(field.getOptions(), Options.unquoted);
+    }
 
-/** Returns the map or Struct with the names at the top of a file; null if these names are fields. */
+    /** Returns the map or Struct with the names at the top of a file; null if these names are fields. */
     public static @Nullable FieldDescriptor content(Descriptor type) {
         for (FieldDescriptor field : type.getFields()) {
             if ((field.isMapField() || isStruct(field)) && isSet(field.getOptions(), Options.fileContent)) {

@@ -29,19 +29,23 @@ public interface JsonSink {
      */
     void name(String name);
 
-/**
- * Writes a name without quotes, if the syntax allows that.
- *
- * @param literal an integer, or another of the {@link Literals}
- */
-default void unquotedName(String literal) { name(literal); }
+    /**
+     * Writes a name without quotes, if the syntax allows that.
+     *
+     * @param literal an integer, or another of the {@link Literals}
+     */
+    default void unquotedName(String literal) {
+        name(literal);
+    }
 
-/**
- * Writes a value without quotes, if the syntax allows that.
- *
- * @param literal one of the {@link Literals}
- */
-default void unquoted(String literal) { scalar(Literals.json(literal)); }
+    /**
+     * Writes a value without quotes, if the syntax allows that.
+     *
+     * @param literal one of the {@link Literals}
+     */
+    default void unquoted(String literal) {
+        scalar(Literals.json(literal));
+    }
 
     /**
      * Writes a value that is neither an object nor an array.

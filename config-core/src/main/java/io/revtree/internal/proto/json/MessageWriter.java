@@ -187,10 +187,16 @@ final class MessageWriter {
         return form.isNative() || isPlain(field);
     }
 
-    private void writeName(FieldDescriptor field) { String name = name(field);
-if (form.isNative() && Literals.isSymbol(name)) { out.unquotedName(name); } else { out.name(name); } }
+    private void writeName(FieldDescriptor field) {
+        String name = name(field);
+        if (form.isNative() && Literals.isSymbol(name)) {
+            out.unquotedName(name);
+        } else {
+            out.name(name);
+        }
+    }
 
-/** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
+    /** Returns the name of a field's member. A JSON name that is the proto name of another field would be read as that one. */
     private String name(FieldDescriptor field) {
         return field.toProto().hasJsonName()
                         && isPlain(field)
@@ -219,7 +225,12 @@ if (form.isNative() && Literals.isSymbol(name)) { out.unquotedName(name); } else
             out.value(PlainNumbers.withDecimals(Scalars.json(wrapped, wrapper.getField(wrapped)), 1));
         } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             write((Message) value);
-        } else if (value instanceof String text && form.isNative() && Literals.isLiteral(text) && FileForm.isUnquoted(field)) { out.unquoted(text); } else if (value instanceof Long && hasPlainNumbers(field)) {
+        } else if (value instanceof String text
+                && form.isNative()
+                && Literals.isLiteral(text)
+                && FileForm.isUnquoted(field)) {
+            out.unquoted(text);
+        } else if (value instanceof Long && hasPlainNumbers(field)) {
             out.value(new JsonPrimitive(Scalars.json(field, value).getAsBigInteger()));
         } else if ((value instanceof Double || value instanceof Float) && hasPlainNumbers(field)) {
             out.value(PlainNumbers.of(Scalars.json(field, value)));

@@ -5,8 +5,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The leniencies with which a file is read under {@code revtree.plain_spelling}. The native form then differs from that file. */
@@ -16,8 +14,6 @@ final class PlainReading {
     private static final Pattern YES = Pattern.compile("[Yy]es|[Oo]n");
 
     private static final Pattern NO = Pattern.compile("[Nn]o|[Oo]ff");
-
-    
 
     private PlainReading() {}
 
@@ -42,14 +38,13 @@ final class PlainReading {
     /** Returns whether a field stores a scalar with another type, or without a final zero. */
     static boolean alters(FieldDescriptor field, JsonPrimitive json) {
         return switch (field.getJavaType()) {
-            case STRING -> Literals.isLiteral(json.getAsString()) ? json.isString() == FileForm.isUnquoted(field) : UntypedScalar.isNull(json);
+            case STRING ->
+                Literals.isLiteral(json.getAsString())
+                        ? json.isString() == FileForm.isUnquoted(field)
+                        : UntypedScalar.isNull(json);
             case INT, LONG, BOOLEAN -> json.isString();
             case FLOAT, DOUBLE -> json.isString() || NumberTexts.hasFinalZero(json.getAsString());
             case BYTE_STRING, ENUM, MESSAGE -> false;
         };
     }
-
-
-
-
 }
