@@ -24,6 +24,7 @@ class BridgeTest {
             "JsonPart",
             "JsonSink",
             "JsonSource",
+            "Literals",
             "Misspelling",
             "NumberTexts",
             "TextParts",

@@ -2,7 +2,6 @@ package io.revtree.cli.admin.reconcile;
 
 import com.google.protobuf.Message;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.internal.workflow.report.StoredOptions;
 import io.revtree.reconciler.DriftCheck;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
@@ -33,7 +32,7 @@ record ProgramCalls(CallInput input, Consumer<String> log) {
     Driver<Message> driver(UserProgram program, ReconcilerOptions options) {
         Integer absentExit = options.absentExit();
         List<String> safeguards = new ArrayList<>(options.safeguards());
-        safeguards.add(StoredOptions.DRIVER + " " + program.outline());
+        safeguards.add("-- " + program.outline());
         return new ProgramDriver(input, safeguards, target -> {
             ProgramExit exit = run(program, target);
             if (absentExit != null && exit.code() == absentExit) {

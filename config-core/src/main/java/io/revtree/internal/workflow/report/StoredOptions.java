@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredOptions {
 
     /** The name of the option that outlines the driver. It is compared, but not listed, since nobody could type it. */
-    public static final String DRIVER = "--";
+    private static final String DRIVER = "--";
 
     private static final Pattern UNQUOTED = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
