@@ -123,6 +123,8 @@ class ShellParityTest {
             "id: web\nvendor: no\nports: [{number: 1}]\n",
             "services.csv",
             "ID;Replicas\nt-1;1\nt-2;2\n",
+            "notes.csv",
+            "Text\nlater\n",
             "ports.csv",
             "_path,number,replicas\n/services/t-1,,0\n/services/t-1/ports/81,81,\n",
             "owner/app.proto",
