@@ -64,5 +64,27 @@ public interface CommitGuard {
          */
         @Nullable
         String firstChange(Region in, Region notIn);
+
+        /**
+         * Searches as {@link #firstChange} does, but also finds the heirs whose {@linkplain ConfigSnapshot#effective effective} values change.
+         *
+         * @param in the region that is searched
+         * @param notIn the region that is left out
+         * @return the path; null if there is none
+         */
+        default @Nullable String firstEffectiveChange(Region in, Region notIn) {
+            return firstChange(in, notIn);
+        }
+
+        /**
+         * Returns a layer from which the change lets a node inherit more than the author may know. A driver would get these values.
+         *
+         * @param readable the layers that a node may gain
+         * @param revealable those of them from which it may newly inherit a secret
+         * @return the path of the layer, which need not exist; null if there is none
+         */
+        default @Nullable String firstGainedLayer(Region readable, Region revealable) {
+            return null;
+        }
     }
 }

@@ -3,20 +3,17 @@ package io.revtree;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.CommitInfo.Leniency;
+import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.repository.TreeSettings;
-import io.revtree.internal.tree.diff.ChangeSearch;
-import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.NodeSet;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -196,20 +193,10 @@ public final class CommitOptions {
      * @return the changed options
      */
     public CommitOptions guardedBy(CommitGuard rights) {
-        Guard.Judge judge = (before, after, changesSchema, skipped) ->
-                rights.judge(new GuardedChange(before, after, changesSchema, skipped));
+        Guard.Judge judge = (change, secrets, changesSchema, skipped) ->
+                rights.judge(new GuardedChange(change, secrets, changesSchema, skipped));
         return with(copy ->
                 copy.guard = new Guard(rights.visible().set(), judge, rights.note(), rights::upstream, Set.of()));
-    }
-
-    private record GuardedChange(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped)
-            implements CommitGuard.Change {
-
-        @Override
-        public @Nullable String firstChange(Region in, Region notIn) {
-            ConfigPath found = ChangeSearch.first(before, after, in.set(), notIn.set(), skipped);
-            return found == null ? null : found.toString();
-        }
     }
 
     CommitOptions onPreview(Consumer<Candidate> observer) {

@@ -1,10 +1,10 @@
 package io.revtree;
 
+import io.revtree.internal.check.gate.RuleBook;
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.ComparedTrees;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.history.watch.WatchedPatterns;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.ChangeLines;
@@ -12,7 +12,10 @@ import io.revtree.internal.proto.value.LeafDiff;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.ChangeSearch;
 import io.revtree.internal.tree.diff.DiffScope;
+import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
+import io.revtree.internal.tree.inherit.EffectiveChange;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -21,11 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,65 +41,139 @@ public final class ConfigDiff {
 
     private static final int CHANGES_SHOWN_MAX = 100;
 
-    /** Returns the two states, which are valid at a path and below it. A state from before a migration is converted only there. */
-    private final Function<ConfigPath, ComparedTrees> trees;
+    /**
+     * The compared states with their own values.
+     *
+     * @param trees returns them valid at a path and below it. A state from before a migration is converted only there
+     * @param stored returns them as they are stored
+     * @param types a tree with the types of the changes
+     * @param similar returns a similar tree that is in the store
+     */
+    private record States(
+            Function<ConfigPath, ComparedTrees> trees,
+            Supplier<ComparedTrees> stored,
+            Tree types,
+            SchemaPair schemas,
+            RuleBook rules,
+            Supplier<Tree> similar) {
 
-    /** Returns the two states as they are stored. */
-    private final Supplier<ComparedTrees> stored;
+        EffectiveChange effective(ComparedTrees both) {
+            return rules.effective(schemas.converted(), both.from(), both.to(), similar.get());
+        }
+    }
 
-    /** A tree with the types of the changes. */
-    private final Tree types;
+    private final States states;
 
-    /** The full names of the secret fields in the newer state. Only {@link #toString} asks. */
-    private final Supplier<Set<String>> secretFields;
+    /** The reader sees only the nodes that are in all of these. */
+    private final List<Region> limits;
 
-    private final Supplier<SchemaPair> schemas;
+    /** Null for the differences of own values; see {@link EffectiveReads#refusal}. */
+    private final @Nullable Function<String, RuntimeException> refusal;
 
     /** Two trees that may be compared later, with their schemas. */
     record Sides(Tree from, BlobId fromSchema, Tree to, BlobId toSchema) {}
 
-    private ConfigDiff(
-            Function<ConfigPath, ComparedTrees> trees,
-            Supplier<ComparedTrees> stored,
-            Tree types,
-            Supplier<Set<String>> secretFields,
-            Supplier<SchemaPair> schemas) {
-        this.trees = trees;
-        this.stored = stored;
-        this.types = types;
-        this.secretFields = secretFields;
-        this.schemas = schemas;
+    private ConfigDiff(States states, List<Region> limits, @Nullable Function<String, RuntimeException> refusal) {
+        this.states = states;
+        this.limits = limits;
+        this.refusal = refusal;
     }
 
     /** Compares two states as they are. */
-    static ConfigDiff of(Tree from, Tree to, Supplier<Set<String>> secretFields, Supplier<SchemaPair> schemas) {
+    static ConfigDiff of(Tree from, Tree to, SchemaPair schemas, RuleBook rules, Supplier<Tree> similar) {
         ComparedTrees both = ComparedTrees.of(from, to);
-        return new ConfigDiff(path -> both, () -> both, both.to(), secretFields, schemas);
+        return new ConfigDiff(
+                new States(path -> both, () -> both, both.to(), schemas, rules, similar), List.of(), null);
     }
 
     /** Compares two commits. One from before a migration is converted. */
     static ConfigDiff of(Repository repository, CommitObject from, CommitObject to) {
         Tree before = repository.tree(from);
         Tree after = repository.tree(to);
-        Schemas all = repository.schemas();
-        Supplier<Set<String>> secretFields = () -> all.read(to.schema()).secretFields();
-        Supplier<SchemaPair> schemas = () -> all.pair(from.schema(), to.schema());
+        SchemaPair schemas = repository.schemas().pair(from.schema(), to.schema());
+        RuleBook rules = repository.checks().rules();
         Function<ConfigPath, ComparedTrees> converted = ComparedTrees.acrossMigrations(repository, from, to);
         if (converted == null) {
-            return of(before, after, secretFields, schemas);
+            return of(before, after, schemas, rules, () -> after);
         }
         Tree newer = ComparedTrees.isBackwards(repository, from, to) ? before : after;
-        return new ConfigDiff(converted, () -> ComparedTrees.of(before, after), newer, secretFields, schemas);
+        return new ConfigDiff(
+                new States(converted, () -> ComparedTrees.of(before, after), newer, schemas, rules, () -> newer),
+                List.of(),
+                null);
     }
 
     /** Returns the differences between the states as they are stored, or throws if a migration has converted values between them. */
     ConfigDiff unconverted() {
-        ComparedTrees both = stored.get();
-        return of(both.from(), both.to(), secretFields, schemas);
+        ComparedTrees both = states.stored.get();
+        return new ConfigDiff(
+                of(both.from(), both.to(), states.schemas, states.rules, states.similar).states, limits, refusal);
     }
 
     private ComparedTrees whole() {
-        return trees.apply(ConfigPath.ROOT);
+        return at(ConfigPath.ROOT);
+    }
+
+    /** Returns the two states as the reader sees them at a path and below it. Layers can be anywhere. */
+    private ComparedTrees at(ConfigPath path) {
+        return shown(states.trees.apply(refusal == null ? path : ConfigPath.ROOT), path);
+    }
+
+    private ComparedTrees shown(ComparedTrees own, ConfigPath path) {
+        ComparedTrees both = own;
+        if (refusal != null) {
+            EffectiveChange change = states.effective(own);
+            requireLayers(change.earlier(), own.from(), path, refusal);
+            requireLayers(change.later(), own.to(), path, refusal);
+            both = new ComparedTrees(change.from(), change.to());
+        }
+        for (Region visible : limits) {
+            both = both.each(tree -> Projection.of(tree, visible.set()));
+        }
+        return both;
+    }
+
+    private void requireLayers(
+            @Nullable EffectiveTree state, Tree own, ConfigPath path, Function<String, RuntimeException> otherwise) {
+        if (state != null) {
+            limits.forEach(visible -> new EffectiveReads(state, own, visible.set(), otherwise).requireWithin(path));
+        }
+    }
+
+    /**
+     * Returns the differences between the two {@linkplain ConfigSnapshot#effective effective} states. The change of a layer shows at each
+     * heir that gets other values by it.
+     *
+     * @return the differences with inherited values
+     */
+    public ConfigDiff effective() {
+        return effective(EffectiveReads.OUTSIDE_OF_REGION);
+    }
+
+    ConfigDiff effective(Function<String, RuntimeException> refused) {
+        return new ConfigDiff(states, limits, refused);
+    }
+
+    /** See {@link Bridge#forEachHeir}. */
+    boolean forEachHeir(Region readable, Consumer<ConfigChange> action) {
+        if (!states.schemas.inherits()) {
+            return false;
+        }
+        EffectiveChange change = states.effective(states.trees.apply(ConfigPath.ROOT));
+        AtomicBoolean hasHidden = new AtomicBoolean();
+        change.forEachHeir(pair -> {
+            if (!pair.keepsOwn() && change.isReadableIn(pair.place(), readable.set())) {
+                ChangeKind kind = pair.before() == null
+                        ? ChangeKind.ADD
+                        : pair.after() == null ? ChangeKind.REMOVE : ChangeKind.UPDATE;
+                action.accept(new NodeChange(
+                                ConfigPath.parse(pair.place().toString()), kind, pair.before(), pair.after(), null)
+                        .toConfigChange());
+            } else if (!pair.keepsOwn()) {
+                hasHidden.set(true);
+            }
+        });
+        return hasHidden.get();
     }
 
     /**
@@ -106,13 +184,8 @@ public final class ConfigDiff {
      * @return the limited differences
      */
     public ConfigDiff within(Region visible) {
-        UnaryOperator<Tree> limited = tree -> Projection.of(tree, visible.set());
         return new ConfigDiff(
-                path -> trees.apply(path).each(limited),
-                () -> stored.get().each(limited),
-                types,
-                secretFields,
-                schemas);
+                states, Stream.concat(limits.stream(), Stream.of(visible)).toList(), refusal);
     }
 
     /**
@@ -121,7 +194,7 @@ public final class ConfigDiff {
      * @return the changes, beginning with those that weaken a rule or a secret; empty if both states have the same schema
      */
     public List<SchemaChange> schemaChanges() {
-        return schemas.get().changes();
+        return states.schemas.changes();
     }
 
     /**
@@ -131,8 +204,9 @@ public final class ConfigDiff {
      * @return the new path by the old path, without the nodes below them; empty if there are more than 50,000 changes
      */
     public Map<String, String> moves() {
-        ComparedTrees both = whole();
-        return schemas.get().moves(both.from(), both.to(), count());
+        ConfigDiff own = new ConfigDiff(states, limits, null);
+        ComparedTrees both = own.whole();
+        return states.schemas.moves(both.from(), both.to(), own.count());
     }
 
     /**
@@ -158,7 +232,7 @@ public final class ConfigDiff {
      * @throws InvalidPathException if the path is malformed, or no child can have the key
      */
     public ConfigPath canonicalPath(String path) {
-        return types.spelled(ConfigPath.parse(path));
+        return states.types.spelled(ConfigPath.parse(path));
     }
 
     /**
@@ -169,7 +243,7 @@ public final class ConfigDiff {
     public boolean isEmpty() {
         ComparedTrees both = whole();
         Tree from = both.from();
-        return from.root().isHashed()
+        return from.root().isHashed() && both.to().root().isHashed()
                 ? from.id().equals(both.to().id())
                 : !ChangeSearch.differs(from, both.to(), ConfigPath.ROOT);
     }
@@ -228,7 +302,7 @@ public final class ConfigDiff {
      */
     public List<ConfigChange> changesWithin(String path, int max) {
         ConfigPath place = canonicalPath(path);
-        ComparedTrees both = trees.apply(place);
+        ComparedTrees both = at(place);
         return TreeDiff.changesWithin(both.from(), both.to(), place, max);
     }
 
@@ -241,7 +315,7 @@ public final class ConfigDiff {
      */
     public void forEachWithin(String path, Consumer<ConfigChange> action) {
         ConfigPath place = canonicalPath(path);
-        ComparedTrees both = trees.apply(place);
+        ComparedTrees both = at(place);
         TreeDiff.between(
                 both.from(),
                 both.to(),
@@ -251,7 +325,7 @@ public final class ConfigDiff {
     /** Passes the first changes to an action. Returns whether there are more. */
     private boolean passFirst(ConfigPath place, int max, Consumer<ConfigChange> action) {
         int[] passed = {0};
-        ComparedTrees both = trees.apply(place);
+        ComparedTrees both = at(place);
         try {
             TreeDiff.between(both.from(), both.to(), DiffScope.within(place.segments(), change -> {
                 if (passed[0]++ == max) {
@@ -287,7 +361,7 @@ public final class ConfigDiff {
      * @throws SchemaMismatchException if a migration has converted values between the two
      */
     public String toJsonPatch() {
-        ComparedTrees both = stored.get();
+        ComparedTrees both = shown(states.stored.get(), ConfigPath.ROOT);
         return new JsonPatch(both.from().hash(), both.to().hash()).toString();
     }
 
@@ -300,8 +374,9 @@ public final class ConfigDiff {
     public String toString() {
         StringJoiner lines = new StringJoiner("\n");
         try {
-            NodeType root = types.context().rootType();
-            Set<String> secrets = secretFields.get();
+            NodeType root = states.types.context().rootType();
+            Set<String> secrets =
+                    states.schemas.schemas().apply(states.schemas.after()).secretFields();
             ValueTypes values = new ValueTypes(root, list -> null, secrets);
             ChangeLines printer = new ChangeLines(
                     root.codec().withSecrets(type -> secrets),

@@ -383,8 +383,9 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
                 ? ConfigDiff.of(
                         sides.from(),
                         sides.to(),
-                        () -> repository.schemas().read(sides.toSchema()).secretFields(),
-                        () -> repository.schemas().pair(sides.fromSchema(), sides.toSchema()))
+                        repository.schemas().pair(sides.fromSchema(), sides.toSchema()),
+                        repository.checks().rules(),
+                        sides::to)
                 : diff(outcome.previous().toString(), outcome.commit().id().toString());
     }
 
@@ -1050,8 +1051,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
             CheckPatterns patterns = new CheckPatterns();
-            settings.checks.add(
-                    (commit, schema, out) -> check.check(new ProposedCommit(commit, schema, patterns), out));
+            settings.checks.add((commit, rules, stored, out) ->
+                    check.check(new ProposedCommit(commit, rules, stored, patterns), out));
             return this;
         }
 

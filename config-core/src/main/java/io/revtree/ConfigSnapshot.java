@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.check.rules.RuledState;
+import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.Revealer;
 import io.revtree.internal.check.secrets.SingleSecret;
 import io.revtree.internal.check.secrets.TreeSecrets;
@@ -14,9 +15,13 @@ import io.revtree.internal.commit.repository.PatternBinding;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.log.Blame;
+import io.revtree.internal.history.log.EffectiveBlame;
 import io.revtree.internal.history.log.LogSearch;
 import io.revtree.internal.history.log.PathLog;
 import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.inherit.EffectiveNode;
+import io.revtree.internal.tree.inherit.EffectiveTree;
+import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.LimitedReadHooks;
 import io.revtree.internal.tree.path.Projection;
@@ -28,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,7 +53,13 @@ public final class ConfigSnapshot extends AbstractConfigView {
     private final Region visible;
 
     /** Null unless reads reveal secrets. */
-    private final @Nullable ReadHooks revealing;
+    private final @Nullable Revealing revealing;
+
+    /** Null unless reads have inherited values. */
+    private final @Nullable EffectiveReads inherited;
+
+    /** The hooks that reveal the secrets of some nodes. */
+    private record Revealing(ReadHooks hooks, @Nullable TreeSecrets secrets, NodeSet plain) {}
 
     ConfigSnapshot(Repository repository, HistoryIndex index, CommitObject commit, Tree tree) {
         this(repository, index, commit, tree, null);
@@ -55,22 +67,65 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     ConfigSnapshot(
             Repository repository, HistoryIndex index, CommitObject commit, Tree tree, @Nullable ReadHooks revealing) {
-        this(repository, index, commit, tree, revealing, Region.ALL);
-    }
-
-    private ConfigSnapshot(
-            Repository repository,
-            HistoryIndex index,
-            CommitObject commit,
-            Tree tree,
-            @Nullable ReadHooks revealing,
-            Region visible) {
-        this.visible = visible;
-        this.revealing = revealing;
         this.repository = repository;
         this.index = index;
         this.commit = commit;
         this.tree = tree;
+        this.visible = Region.ALL;
+        this.revealing = revealing == null ? null : new Revealing(revealing, null, NodeSet.ALL);
+        this.inherited = null;
+    }
+
+    /** @param refusal null for own values; see {@link EffectiveReads#refusal} */
+    private ConfigSnapshot(
+            ConfigSnapshot state,
+            Region visible,
+            @Nullable Revealing revealing,
+            @Nullable Function<String, RuntimeException> refusal) {
+        this.repository = state.repository;
+        this.index = state.index;
+        this.commit = state.commit;
+        this.tree = state.tree;
+        this.visible = visible;
+        this.revealing = revealing;
+        EffectiveTree effective = refusal == null
+                ? null
+                : repository
+                        .checks()
+                        .rules()
+                        .effective(
+                                commit.schema(),
+                                tree,
+                                tree,
+                                InheritedSecrets.of(revealing == null ? null : revealing.secrets));
+        this.inherited = refusal == null || effective == null
+                ? null
+                : new EffectiveReads(effective, tree, visible.set(), refusal);
+    }
+
+    private ConfigSnapshot with(Region region, @Nullable Revealing secrets) {
+        return new ConfigSnapshot(this, region, secrets, inherited == null ? null : inherited.refusal());
+    }
+
+    /**
+     * Returns this state with the values that nodes {@linkplain Schema.Builder#inherits inherit}. Reads, searches, blame and
+     * hashes have them; logs and references stay those of own values. {@linkplain #within Within} a region, the
+     * read of a node with a hidden layer throws {@link IllegalArgumentException}.
+     *
+     * @return the effective state, which has the same content as this one if the schema has no inheritance
+     */
+    public ConfigSnapshot effective() {
+        return effective(EffectiveReads.OUTSIDE_OF_REGION);
+    }
+
+    ConfigSnapshot effective(Function<String, RuntimeException> refusal) {
+        return reading(() -> new ConfigSnapshot(this, visible, revealing, refusal));
+    }
+
+    /** Answers a question on the inheritance of a node; returns null if this snapshot has no inherited values. */
+    <R> @Nullable R ofInheritance(String path, BiFunction<EffectiveReads, ConfigPath, @Nullable R> question) {
+        EffectiveReads reads = inherited;
+        return reads == null ? null : this.<@Nullable R>reading(() -> question.apply(reads, absolute(path)));
     }
 
     /**
@@ -114,7 +169,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public ConfigSnapshot within(Region region) {
         Region simplest = region.simplified(this);
-        return simplest == visible ? this : new ConfigSnapshot(repository, index, commit, tree, revealing, simplest);
+        return simplest == visible ? this : with(simplest, revealing);
     }
 
     /**
@@ -149,7 +204,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @return the hash
      */
     public RevisionId revision() {
-        return visible == Region.ALL ? new RevisionId(commit.root()) : revision("/", -1);
+        return visible == Region.ALL && inherited == null ? new RevisionId(commit.root()) : revision("/", -1);
     }
 
     /**
@@ -198,7 +253,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not have the path
      */
     public Stream<FoundNode> findAfter(String pattern, String after) {
-        return steps(() -> tree().findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after), revealing));
+        return steps(() -> tree().findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after), readHooks()));
     }
 
     /**
@@ -222,7 +277,14 @@ public final class ConfigSnapshot extends AbstractConfigView {
      */
     public RevisionId revision(String path, int depth) {
         ConfigPath at = absolute(path);
-        return reading(() -> new RevisionId(tree().contentId(at, depth)));
+        return reading(() -> {
+            if (inherited != null && depth == 0 && !tree.isContainer(at)) {
+                EffectiveNode unused = inherited.heir(at);
+            } else if (inherited != null) {
+                inherited.requireWithin(at);
+            }
+            return new RevisionId(tree().contentId(at, depth));
+        });
     }
 
     /**
@@ -347,9 +409,12 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     private SortedMap<String, Commit> fieldBlame(String path, boolean isFirstParent) {
+        EffectiveBlame ofHeir = effectiveBlame(path, isFirstParent);
         SortedMap<String, Commit> blame = isOnlyKey(path)
                 ? new TreeMap<>()
-                : new Blame(upToDate(), index, absolute(path), isFirstParent).of(commit, tree);
+                : ofHeir != null
+                        ? ofHeir.ofFields()
+                        : new Blame(upToDate(), index, absolute(path), isFirstParent).of(commit, tree);
         blame.replaceAll((field, setter) -> shown(setter));
         return blame;
     }
@@ -385,11 +450,19 @@ public final class ConfigSnapshot extends AbstractConfigView {
         }
         ValueTypes types =
                 new ValueTypes(tree.context().rootType(), schema().tree()::mergeKey, schema().secretFields());
-        return new Blame(upToDate(), index, absolute(path), isFirstParent)
-                .ofLeaves(commit, tree, types, field).stream()
-                        .map(leaf ->
-                                new LeafOrigin(leaf.field(), leaf.pointer(), shown(leaf.commit()), leaf.isInexact()))
-                        .toList();
+        EffectiveBlame ofHeir = effectiveBlame(path, isFirstParent);
+        List<LeafOrigin> leaves = ofHeir != null
+                ? ofHeir.ofLeaves(field)
+                : new Blame(upToDate(), index, absolute(path), isFirstParent).ofLeaves(commit, tree, types, field);
+        return leaves.stream()
+                .map(leaf -> new LeafOrigin(
+                        leaf.field(), leaf.pointer(), shown(leaf.commit()), leaf.isInexact(), leaf.layer()))
+                .toList();
+    }
+
+    private @Nullable EffectiveBlame effectiveBlame(String path, boolean isFirstParent) {
+        EffectiveNode heir = ofInheritance(path, EffectiveReads::heir);
+        return heir == null ? null : new EffectiveBlame(upToDate(), index, commit, heir, isFirstParent);
     }
 
     /**
@@ -495,7 +568,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
         ReadHooks all = Revealer.withKey(
                 secrets, tree.context().rootType(), repository.settings().keyring(), spoiled);
         ReadHooks hooks = plain == Region.ALL ? all : new LimitedReadHooks(all, tree.rootIn(plain.set()));
-        return new ConfigSnapshot(repository, index, commit, tree, hooks, visible);
+        return with(visible, new Revealing(hooks, secrets, plain.set()));
     }
 
     /**
@@ -517,7 +590,12 @@ public final class ConfigSnapshot extends AbstractConfigView {
     @Override
     @Nullable
     ReadHooks readHooks() {
-        return revealing;
+        if (revealing == null) {
+            return inherited == null ? null : inherited.checking(null, null, NodeSet.NONE);
+        }
+        return inherited == null
+                ? revealing.hooks
+                : inherited.checking(revealing.hooks, revealing.secrets, revealing.plain);
     }
 
     private RuledState ruled() {
@@ -542,7 +620,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
 
     @Override
     Tree tree() {
-        return Projection.of(tree, visible.set());
+        return Projection.of(inherited == null ? tree : inherited.effective().view(tree), visible.set());
     }
 
     @Override

@@ -4,19 +4,26 @@ import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.bridge.FailureGroup;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.bridge.OwnTargets;
+import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.bridge.SessionRefs;
+import io.revtree.internal.check.gate.Candidate;
+import io.revtree.internal.check.gate.RuleBook;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
@@ -76,10 +83,57 @@ final class CoreBridge implements Bridge {
 
     @Override
     public CommitOptions countingReach(ConfigRoot root, Consumer<ReachCounter> previewed) {
-        Ledgers ledgers = root.parts().ledgers();
-        return CommitOptions.standard()
-                .onPreview(commit -> previewed.accept(
-                        (readable, moves) -> ledgers.within(readable.set()).reach(commit, moves)));
+        return CommitOptions.standard().onPreview(commit -> previewed.accept(new Previewed(root.parts(), commit)));
+    }
+
+    private record Previewed(RootParts parts, Candidate commit) implements ReachCounter {
+
+        @Override
+        public List<Reach> count(Region readable, Map<String, String> moves) {
+            return parts.ledgers().within(readable.set()).reach(commit, moves);
+        }
+
+        @Override
+        public @Nullable ConfigDiff diff() {
+            RuleBook rules = parts.repository().checks().rules();
+            if (!rules.schemasOf(commit).inherits()) {
+                return null;
+            }
+            Supplier<Tree> stored =
+                    () -> parts.branches().open(commit.branch()).head().tree();
+            return parts.repository()
+                    .secrets()
+                    .withoutPlain(
+                            commit.schemaAfter(),
+                            commit.compared().get(),
+                            commit.after(),
+                            (from, to) -> ConfigDiff.of(from, to, rules.schemasOf(commit), rules, stored));
+        }
+    }
+
+    @Override
+    public ConfigSnapshot effective(ConfigSnapshot state, Function<String, RuntimeException> refusal) {
+        return state.effective(refusal);
+    }
+
+    @Override
+    public ConfigDiff effective(ConfigDiff diff, Function<String, RuntimeException> refusal) {
+        return diff.effective(refusal);
+    }
+
+    @Override
+    public @Nullable Heritage heritage(ConfigSnapshot effective, String path) {
+        return effective.ofInheritance(path, EffectiveReads::heritage);
+    }
+
+    @Override
+    public @Nullable Heirs heirs(ConfigSnapshot effective, String path) {
+        return effective.ofInheritance(path, EffectiveReads::heirs);
+    }
+
+    @Override
+    public boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action) {
+        return diff.forEachHeir(readable, action);
     }
 
     @Override

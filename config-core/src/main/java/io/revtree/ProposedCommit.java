@@ -3,11 +3,12 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CheckPatterns;
-import io.revtree.internal.check.gate.SchemaPair;
+import io.revtree.internal.check.gate.RuleBook;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A commit that has not landed, as a {@link CommitCheck} sees it. Its states have the stored values, without those of
@@ -16,12 +17,14 @@ import java.util.List;
 public final class ProposedCommit {
 
     private final Candidate candidate;
-    private final SchemaPair schemas;
+    private final RuleBook rules;
+    private final Supplier<Tree> stored;
     private final CheckPatterns patterns;
 
-    ProposedCommit(Candidate candidate, SchemaPair schemas, CheckPatterns patterns) {
+    ProposedCommit(Candidate candidate, RuleBook rules, Supplier<Tree> stored, CheckPatterns patterns) {
         this.candidate = candidate;
-        this.schemas = schemas;
+        this.rules = rules;
+        this.stored = stored;
         this.patterns = patterns;
     }
 
@@ -86,7 +89,7 @@ public final class ProposedCommit {
      * @return the differences; without nodes for a commit that only changes the schema, or a merge that brings nothing new
      */
     public ConfigDiff diff() {
-        return ConfigDiff.of(candidate.before(), candidate.after(), candidate::secretFields, () -> schemas);
+        return ConfigDiff.of(candidate.before(), candidate.after(), rules.schemasOf(candidate), rules, stored);
     }
 
     /**

@@ -255,6 +255,15 @@ public final class Schema {
     }
 
     /**
+     * Returns the layers from which nodes inherit values.
+     *
+     * @return the layers as {@link Builder#inherits} takes them, by the full name of each message that has some, sorted
+     */
+    public Map<String, List<String>> layers() {
+        return tree.inheritance().layers();
+    }
+
+    /**
      * Returns the fields that are marked as secrets. The schema of a {@link ConfigSnapshot#schema snapshot} tells those of
      * the tree; that of a program may differ.
      *
@@ -562,6 +571,32 @@ public final class Schema {
          */
         public Builder unique(String field, boolean isUnique) {
             options = options.withUnique(field, isUnique);
+            return this;
+        }
+
+        /**
+         * Lets the nodes of a type inherit the values of other nodes, which {@link ConfigSnapshot#effective} shows. A tree gets this setting
+         * when it is created, or by {@link ConfigBranch#upgradeSchema}; both refuse fields that have one name and do not fit together.
+         *
+         * @param message the full name of a type of node
+         * @param layers weakest first: the path of a node, the name of a field that {@linkplain #refersTo refers to} one node or
+         *     several, or {@code ..} for the node above; none to end the inheritance that the annotation or the tree has
+         * @return this builder
+         */
+        public Builder inherits(String message, String... layers) {
+            options = options.withLayers(message, String.join(",", layers));
+            return this;
+        }
+
+        /**
+         * Sets how a type of node combines the values of its {@linkplain #inherits layers}. Lists never merge.
+         *
+         * @param message the full name of a type with layers
+         * @param isDeep true to merge sub-messages, maps and Structs; false to take all of a field from the strongest layer that sets it
+         * @return this builder
+         */
+        public Builder inheritDeep(String message, boolean isDeep) {
+            options = options.withInheritDeep(message, isDeep);
             return this;
         }
 

@@ -44,6 +44,9 @@ final class ServedFleet {
     private static final JsonCodec CODEC = new JsonCodec(Campus.getDescriptor());
     private static final AgentRights ALL_RIGHTS = new AgentRights() {
         @Override
+        public void requireLayer(String path, String layer, boolean reveals) {}
+
+        @Override
         public void requireRead(String target, String path) {}
 
         @Override

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -164,8 +165,12 @@ public interface Bridge {
     Ledger ledgerForAgents(ConfigRoot root, String name);
 
     /** The count of the targets that a previewed commit would make due. */
-    @FunctionalInterface
     interface ReachCounter {
+
+        /** Returns the previewed change, for {@link #forEachHeir}; null if neither schema has inheritance. */
+        @Nullable
+        ConfigDiff diff();
+
         /** Returns the reach for each reconciler of the branch, given the nodes and the moves that the caller sees. */
         List<Reach> count(Region readable, Map<String, String> moves);
     }
@@ -178,6 +183,31 @@ public interface Bridge {
 
     /** Returns the targets of a reconciler that commits have made due, as far as they are known. */
     Map<CommitId, OwnTargets> ownTargets(ConfigRoot root, Region readable, String name, List<CommitId> commits);
+
+    /**
+     * Returns the {@linkplain ConfigSnapshot#effective effective} state for a caller.
+     *
+     * @param refusal returns the exception for an action that the caller may not take, such as "read /roles/core, from which …"
+     */
+    ConfigSnapshot effective(ConfigSnapshot state, Function<String, RuntimeException> refusal);
+
+    /** Returns the {@linkplain ConfigDiff#effective effective} differences in the same way. */
+    ConfigDiff effective(ConfigDiff diff, Function<String, RuntimeException> refusal);
+
+    /** Returns the layers of a node in an effective state, with their values; null unless it is a visible heir. */
+    @Nullable
+    Heritage heritage(ConfigSnapshot effective, String path);
+
+    /** Returns the heirs of a node in an effective state; null if none is visible. */
+    @Nullable
+    Heirs heirs(ConfigSnapshot effective, String path);
+
+    /**
+     * Passes on the effective change of each heir that a caller may read with all its layers, in path order.
+     *
+     * @return whether other heirs change too
+     */
+    boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action);
 
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The meaning of the right {@code drive}: the calls of some targets, with their own secrets. Everything else in a call needs the usual rights,
+ * The meaning of the right {@code drive}: the calls of some targets, with their own and inherited secrets. Everything else in a call needs the usual rights,
  * because a reference can lead to a neighbour.
  *
  * @param state the state whose schema spells the paths
@@ -78,6 +78,15 @@ record DriveRights(Permit permit, String reconciler, ConfigSnapshot state) imple
             throw RequestException.forbidden("a server without logins reveals no secrets; start it without --no-login");
         }
         require(permit.revealable(), "reveal the secrets of ", target, path);
+    }
+
+    @Override
+    public void requireLayer(String path, String layer, boolean reveals) {
+        boolean mayRead = permit.readable().extent(state, layer).hasPlace();
+        if (!mayRead || (reveals && !permit.revealable().extent(state, layer).hasPlace())) {
+            throw permit.refusal((mayRead ? "reveal the secrets of " : "read ") + layer + ", from which its read of "
+                    + path + " inherits");
+        }
     }
 
     private void require(Region granted, String action, String target, String path) {

@@ -172,7 +172,8 @@ record Answers(ReceivedSchemas schemas) {
                         FieldPath.parse(text(leaf, "field")),
                         text(leaf, "pointer"),
                         Objects.requireNonNull(commits.get(text(leaf, "commit"))),
-                        leaf.has(OriginJson.INEXACT)));
+                        leaf.has(OriginJson.INEXACT),
+                        null));
     }
 
     Message node(JsonElement value) {

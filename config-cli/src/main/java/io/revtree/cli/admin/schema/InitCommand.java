@@ -94,6 +94,9 @@ public final class InitCommand extends StoreCommand {
     private RuleOptions rules = new RuleOptions();
 
     @Mixin
+    private LayerOptions layers = new LayerOptions();
+
+    @Mixin
     private SecretOptions secrets = new SecretOptions();
 
     @Mixin
@@ -107,6 +110,7 @@ public final class InitCommand extends StoreCommand {
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
         merging.check();
         rules.check();
+        layers.check();
         secrets.check();
         String url = store().url();
         Protoc protoc = new Protoc(terminal().environment());
@@ -115,6 +119,7 @@ public final class InitCommand extends StoreCommand {
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
         rules.addTo(builder);
+        layers.addTo(builder);
         secrets.addTo(builder);
         Schema schema = builder.build();
         declared.forEach(child -> child.checkEffect(schema));

@@ -76,6 +76,9 @@ final class SchemaChangeOptions {
     RuleOptions rules = new RuleOptions();
 
     @Mixin
+    private LayerOptions layers = new LayerOptions();
+
+    @Mixin
     SecretOptions secrets = new SecretOptions();
 
     @Mixin
@@ -95,7 +98,7 @@ final class SchemaChangeOptions {
 
     /** Returns whether an option changes the schema also without new files. */
     boolean declares() {
-        return merging.isGiven() || rules.isGiven() || secrets.isGiven();
+        return merging.isGiven() || rules.isGiven() || layers.isGiven() || secrets.isGiven();
     }
 
     /** Returns whether an option is given that only new files need. */
@@ -122,6 +125,7 @@ final class SchemaChangeOptions {
         List<ChildDeclaration> unused = ChildDeclaration.parse(children);
         merging.check();
         rules.check();
+        layers.check();
         secrets.check();
     }
 
@@ -138,6 +142,7 @@ final class SchemaChangeOptions {
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
         rules.addTo(builder);
+        layers.addTo(builder);
         secrets.addTo(builder);
         Schema newer = builder.build();
         Set<String> known = new StoredFiles(stored.files()).childFields();

@@ -4,7 +4,6 @@ import io.revtree.Violation;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param after the tree that the branch would have
  * @param schemaBefore the schema that the head links; null for the first commit
  * @param schemaAfter the schema that the commit would link
- * @param secretFields the full names of the secret fields in that schema
  * @param moves false if the branch would stay where it is
  * @param found the violations that were found before the gate, as by sealing
  */
@@ -33,6 +31,5 @@ public record Candidate(
         Tree after,
         @Nullable BlobId schemaBefore,
         BlobId schemaAfter,
-        Set<String> secretFields,
         boolean moves,
         List<Violation> found) {}

@@ -3,6 +3,7 @@ package io.revtree.internal.check.gate;
 import io.revtree.ChangeId;
 import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
+import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
@@ -24,11 +25,11 @@ final class ChangeHash {
     /**
      * Returns the id of a commit's change.
      *
-     * @param before the tree before it with the types of the schema that it links, in which every program finds the
-     *     same nodes
-     * @param after its own tree with these types
+     * @param trees its two states with the types of the schema that it links, in which every program finds the same nodes
      */
-    static ChangeId of(String storeId, Candidate commit, Tree before, Tree after) {
+    static ChangeId of(String storeId, Candidate commit, EffectiveChange trees) {
+        Tree before = trees.before();
+        Tree after = trees.after();
         ChangeHash hash = new ChangeHash();
         hash.add("revtree change 1");
         hash.add(storeId);
@@ -42,6 +43,14 @@ final class ChangeHash {
             hash.add(change.kind().name());
             hash.add(content(change, change.before(), before));
             hash.add(content(change, change.after(), after));
+        });
+        trees.forEachHeir(heir -> {
+            if (!heir.keepsOwn()) {
+                hash.add(heir.place().toString());
+                hash.add("EFFECTIVE");
+                hash.add(EffectiveChange.changedFields(heir.reversed()));
+                hash.add(EffectiveChange.changedFields(heir));
+            }
         });
         return new ChangeId(BlobId.of(hash.digest.digest()));
     }

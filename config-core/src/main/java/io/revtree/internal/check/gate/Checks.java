@@ -64,7 +64,7 @@ public final class Checks {
         try {
             for (int i = 0; i < checks.size(); i++) {
                 Check check = checks.get(i);
-                call(i, () -> check.check(commit, rules.schemasOf(commit), findings), timeLimit);
+                call(i, () -> check.check(commit, rules, stored, findings), timeLimit);
             }
         } finally {
             checking.remove();

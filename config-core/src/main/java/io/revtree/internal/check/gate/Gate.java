@@ -104,10 +104,9 @@ public final class Gate {
         // The two trees of a migration are one, and may be large.
         Tree before = compared == commit.after() ? after : compared.in(types, stored.get());
         TreeSecrets sealed = secrets.of(commit.schemaAfter());
+        Tree blanked = sealed == null ? after : commit.info().sealing().blanked(sealed, before, after);
+        RuleBook rules = checks.rules();
         return ChangeHash.of(
-                storeId,
-                commit,
-                before,
-                sealed == null ? after : commit.info().sealing().blanked(sealed, before, after));
+                storeId, commit, rules.effective(rules.schemasOf(commit).converted(), before, blanked, stored.get()));
     }
 }

@@ -5,6 +5,8 @@ import io.revtree.internal.check.rules.TreeRules;
 import io.revtree.internal.check.rules.TypedTree;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.inherit.EffectiveChange;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
@@ -36,13 +38,14 @@ public final class RuleBook implements TreeSecrets.Rules {
         this.contexts = contexts;
     }
 
-    /** Returns whether a schema has rules, without compiling them. */
+    /** Returns whether a schema has rules, without compiling them. Inheritance has some of its own. */
     public boolean hasRules(BlobId schema) {
-        return schemas.apply(schema).hasRules();
+        TreeSchema known = schemas.apply(schema);
+        return known.hasRules() || known.inherits();
     }
 
     /** Returns the schemas of a commit. The first commit counts as keeping its schema. */
-    SchemaPair schemasOf(Candidate commit) {
+    public SchemaPair schemasOf(Candidate commit) {
         return new SchemaPair(
                 schemas, Objects.requireNonNullElse(commit.schemaBefore(), commit.schemaAfter()), commit.schemaAfter());
     }
@@ -50,7 +53,7 @@ public final class RuleBook implements TreeSecrets.Rules {
     /** Returns the rules of a schema; null if it has none. */
     private @Nullable TreeRules of(BlobId id) {
         TreeSchema schema = schemas.apply(id);
-        return schema.hasRules() ? rules(id, schema, contexts.apply(id)) : null;
+        return schema.hasRules() || schema.inherits() ? rules(id, schema, contexts.apply(id)) : null;
     }
 
     private synchronized TreeRules rules(BlobId id, TreeSchema schema, TreeContext context) {
@@ -77,6 +80,26 @@ public final class RuleBook implements TreeSecrets.Rules {
      */
     public RuledState state(BlobId schema, Tree tree, Tree stored, String line) {
         return new RuledState(of(schema), new TypedTree(tree.hash().in(contexts.apply(schema), stored), line));
+    }
+
+    /**
+     * Returns a tree with the values that it inherits by a schema; null if that has no inheritance.
+     *
+     * @param tree has any types, and the bytes of the schema's era
+     * @param stored a similar tree that is in the store
+     */
+    public @Nullable EffectiveTree effective(BlobId schema, Tree tree, Tree stored, EffectiveTree.Passing passing) {
+        TreeRules rules = schemas.apply(schema).inherits() ? of(schema) : null;
+        return rules == null ? null : rules.effective(tree.hash().across(rules.context(), stored), passing);
+    }
+
+    /** Returns two trees of one context, each with the values that it inherits by its schema. */
+    public EffectiveChange effective(SchemaPair both, Tree before, Tree after, Tree stored) {
+        return new EffectiveChange(
+                before,
+                after,
+                effective(both.before(), before, stored, EffectiveTree.Passing.UNCHANGED),
+                effective(both.after(), after, stored, EffectiveTree.Passing.UNCHANGED));
     }
 
     /**

@@ -35,6 +35,19 @@ public record SchemaPair(Function<BlobId, TreeSchema> schemas, BlobId before, Bl
                         .toList();
     }
 
+    public boolean inherits() {
+        return schemas.apply(before).inherits() || schemas.apply(after).inherits();
+    }
+
+    /** Returns the schemas that fit two states after the one from before a rewrite was converted. */
+    public SchemaPair converted() {
+        int order = before.equals(after)
+                ? 0
+                : schemas.apply(after).migrations().era()
+                        - schemas.apply(before).migrations().era();
+        return new SchemaPair(schemas, order > 0 ? after : before, order < 0 ? before : after);
+    }
+
     /** Returns the new path by the old path of each node that has another key, for trees that differ by a number of changes. */
     public Map<String, String> moves(Tree from, Tree to, int changeCount) {
         Map<String, String> moves = new HashMap<>();

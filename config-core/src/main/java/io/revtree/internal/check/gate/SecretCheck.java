@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.revtree.Violation;
 import io.revtree.internal.check.gate.CommitInfo.Leniency;
 import io.revtree.internal.check.secrets.EditSealer;
+import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.check.secrets.SecretValue;
 import io.revtree.internal.check.secrets.SecretValue.State;
@@ -129,7 +130,7 @@ public final class SecretCheck {
             case VALID -> null;
             case PLAIN -> throw new IllegalStateException(value + " was not sealed");
             case MALFORMED ->
-                isOld(value)
+                isOld(value) && !InheritedSecrets.isOne(value)
                         ? null
                         : "is a sealed text that is cut short or damaged; copy the whole text, or give the plain value";
             case MOVED ->

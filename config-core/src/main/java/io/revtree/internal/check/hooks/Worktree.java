@@ -3,7 +3,6 @@ package io.revtree.internal.check.hooks;
 import io.revtree.ClosedTransactionException;
 import io.revtree.ConfigPath;
 import io.revtree.TransactionId;
-import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.collection.EditOwner;

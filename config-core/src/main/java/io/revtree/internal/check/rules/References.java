@@ -2,13 +2,14 @@ package io.revtree.internal.check.rules;
 
 import io.revtree.ConfigPath;
 import io.revtree.Reference;
-import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.ContainerPath;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.LazyStreams;
 import io.revtree.internal.tree.walk.MarkedFields;
@@ -123,14 +124,14 @@ final class References {
     }
 
     /** Reports the references to a node that a change removes, except for those that {@link #check} has seen. */
-    void checkRemoval(NodePair pair, Tree before, TypedTree after, Consumer<Finding> out) {
+    void checkRemoval(NodePair pair, EffectiveChange change, TypedTree after, Consumer<Finding> out) {
         if (pair.after() != null || !isTarget(pair.place())) {
             return;
         }
         referrers(after, pair.place()).forEach(referrer -> {
             LazyPath place = referrer.place();
-            Node node = Objects.requireNonNull(place.in(after.tree()));
-            if (fields.areKept(new NodePair(place, place.in(before), node))) {
+            Node node = Objects.requireNonNull(place.in(change.to()));
+            if (fields.areKept(new NodePair(place, place.in(change.from()), node))) {
                 String message = "refers to " + pair.place() + ", which would be removed; change this reference first";
                 out.accept(finding(place, node, referrer.value(), message, pair.place()));
             }
@@ -154,6 +155,11 @@ final class References {
         ValueIndex.State known = index.of(state);
         String term = target.toString();
         return LazyStreams.flatMap(known.candidates(term), place -> known.occurrences(place, term));
+    }
+
+    /** Returns the nodes of a tree that may refer to a place, without reading them. */
+    Stream<LazyPath> candidates(Tree tree, LazyPath target) {
+        return index.of(new TypedTree(tree, "")).candidates(target.toString());
     }
 
     /** Returns the references to a node, to the children of a container, and to all nodes below them. */
@@ -214,16 +220,8 @@ final class References {
         return target == null ? null : target.toString();
     }
 
-    /** Returns the place that a value names; null if no node can have it. */
     private @Nullable LazyPath target(LazyPath place, MarkedFields.Value value) {
-        ContainerPath.Location at = path(value.field().getFullName()).from(place);
-        ChildField container = at == null ? null : at.container();
-        if (at == null || container == null) {
-            return null;
-        }
-        Key key = ContainerPath.key(
-                container, container.key().isComposite() ? value.text() : ConfigPath.encode(value.text()));
-        return key == null ? null : at.node().child(container, key);
+        return path(value.field().getFullName()).target(place, value.text());
     }
 
     private ContainerPath path(String field) {

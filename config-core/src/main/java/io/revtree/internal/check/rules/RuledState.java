@@ -3,6 +3,7 @@ package io.revtree.internal.check.rules;
 import io.revtree.ConfigPath;
 import io.revtree.Reference;
 import io.revtree.Violations;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.walk.LazyPath;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +35,14 @@ public record RuledState(@Nullable TreeRules rules, TypedTree state) {
     public List<Reference> referencesFrom(ConfigPath path) {
         LazyPath place = LazyPath.of(state.tree(), path);
         return rules == null ? List.of() : rules.references().from(state.tree(), place);
+    }
+
+    /** Returns this state with the references that nodes inherit, only for {@link #referencesFrom}. */
+    public RuledState inheriting() {
+        EffectiveTree effective = rules == null ? null : rules.effective(state.tree(), EffectiveTree.Passing.UNCHANGED);
+        return effective == null
+                ? this
+                : new RuledState(rules, new TypedTree(effective.view(state.tree()), state.line()));
     }
 
     /** Returns the path of the container for each reference that a node can have, by the full name of its field. */

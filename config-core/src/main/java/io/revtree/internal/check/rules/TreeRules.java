@@ -5,6 +5,9 @@ import io.revtree.Violation;
 import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.inherit.EffectiveChange;
+import io.revtree.internal.tree.inherit.EffectiveTree;
+import io.revtree.internal.tree.inherit.Layering;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
@@ -13,14 +16,17 @@ import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.internal.util.memory.WorkMemory;
 import io.revtree.spi.NodeRules;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of one schema, compiled. They judge trees of one context, which has all types of that schema.
+ * The rules of one schema, compiled. They judge the effective nodes of trees of one context, which has all types of that schema.
  * Thread-safe.
  */
 public final class TreeRules {
@@ -41,6 +47,7 @@ public final class TreeRules {
     private final ValueTypes types;
     private final References references;
     private final UniqueValues unique;
+    private final @Nullable Layering layering;
     private volatile @Nullable Compiled compiled;
 
     /** Prepares the rules of a schema. Those on values are compiled by the first check, so reading references is cheap. */
@@ -50,11 +57,25 @@ public final class TreeRules {
         this.types = new ValueTypes(context.rootType(), schema::mergeKey);
         this.references = new References(types, schema.references());
         this.unique = new UniqueValues(types.root(), schema.uniqueFields());
+        this.layering = schema.inherits() ? new Layering(schema, types.root(), references::candidates) : null;
     }
 
     /** Returns the context with the types of the schema. */
     public TreeContext context() {
         return context;
+    }
+
+    /** Returns a hashed tree of this context with its inherited values; null if the schema has no inheritance. */
+    public @Nullable EffectiveTree effective(Tree tree, EffectiveTree.Passing passing) {
+        return layering == null ? null : new EffectiveTree(layering, tree, passing);
+    }
+
+    private EffectiveChange change(@Nullable Tree before, Tree after) {
+        return new EffectiveChange(
+                Objects.requireNonNullElse(before, after),
+                after,
+                before == null ? null : effective(before, EffectiveTree.Passing.UNCHANGED),
+                effective(after, EffectiveTree.Passing.UNCHANGED));
     }
 
     References references() {
@@ -63,7 +84,9 @@ public final class TreeRules {
 
     /** Returns whether the rules are those of an earlier schema, so that unchanged nodes need no check. */
     public boolean areSameAs(TreeRules earlier) {
-        return earlier == this || SchemaEvolution.haveSameRules(schema, earlier.schema);
+        return earlier == this
+                || (SchemaEvolution.haveSameRules(schema, earlier.schema)
+                        && schema.inheritance().isSameAs(earlier.schema.inheritance()));
     }
 
     /**
@@ -94,20 +117,32 @@ public final class TreeRules {
                     values,
                     new NodeWalk(
                             types.root(),
-                            type -> values.concern(type) || references.concern(type) || unique.concern(type)));
+                            type -> values.concern(type)
+                                    || references.concern(type)
+                                    || unique.concern(type)
+                                    || (layering != null && layering.heirTypes().contains(type))));
             compiled = known;
         }
         return known;
     }
 
-    /** Returns the rules on values that own fields break at a place, as if the node had no children. */
+    /**
+     * Returns the rules on values that own fields break at a place, as if the node had no children. Those of its possible heirs count
+     * too, since these get its secrets sealed, when no rule can read them any more.
+     */
     public List<NodeRules.Breach> breaches(LazyPath place, byte[] own) {
-        return compiled().values().breaches(place, own);
+        Set<NodeRules.Breach> all = new LinkedHashSet<>(compiled().values().breaches(place, own));
+        if (layering != null) {
+            layering.offers(place, own)
+                    .forEach((heir, offer) -> all.addAll(compiled().values().breaches(LazyPath.root(heir), offer)));
+        }
+        return List.copyOf(all);
     }
 
     /** Reports all violations of a tree, in path order. */
     public void checkAll(TypedTree state, Report out) {
-        findAll(state, found -> report(found, out));
+        EffectiveChange whole = change(null, state.tree());
+        findAll(state, found -> report(found, whole, out));
     }
 
     /**
@@ -121,9 +156,10 @@ public final class TreeRules {
             earlier.findAll(before.get(), found -> all.add(found, earlier.types, OldViolations.inPlace(found)));
             return all;
         });
+        EffectiveChange whole = change(null, after.tree());
         findAll(after, found -> {
             if (!old.get().excuse(found, types, OldViolations.inPlace(found))) {
-                report(found, out);
+                report(found, whole, out);
             }
         });
     }
@@ -134,28 +170,32 @@ public final class TreeRules {
         Consumer<Consumer<NodePair>> changes = changes(before, after.tree());
         references.index().follow(before, after, changes);
         unique.index().follow(before, after, changes);
+        EffectiveChange change = change(before, after.tree());
+        Consumer<Consumer<NodePair>> judged =
+                change.inherits() ? pairs -> compiled().walk().between(change.from(), change.to(), pairs) : changes;
         // 2. The same checks, run backwards, find the old violations. A valid change never needs them.
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
             TypedTree earlier = new TypedTree(before, after.line() + ValueIndex.EARLIER);
             AtomicLong stepsBack = ValueRules.spareSteps();
-            changes.accept(pair -> find(
+            judged.accept(pair -> find(
                     pair.reversed(),
                     earlier,
+                    change.earlier(),
                     stepsBack,
                     found -> all.add(found, types, identity(found, after.tree()))));
             return all;
         });
-        // 3. Check each changed node, and the unchanged ones that refer to a removed one.
+        // 3. Check each changed node and heir, and the unchanged ones that refer to a removed one.
         Consumer<Finding> unlessOld = found -> {
             if (!old.get().excuse(found, types, identity(found, before))) {
-                report(found, out);
+                report(found, change, out);
             }
         };
         AtomicLong steps = ValueRules.spareSteps();
-        changes.accept(pair -> {
-            find(pair, after, steps, unlessOld);
-            references.checkRemoval(pair, before, after, unlessOld);
+        judged.accept(pair -> {
+            find(pair, after, change.later(), steps, unlessOld);
+            references.checkRemoval(pair, change, after, unlessOld);
         });
     }
 
@@ -177,17 +217,26 @@ public final class TreeRules {
     }
 
     private void findAll(TypedTree state, Consumer<Finding> out) {
-        compiled().walk().between(null, state.tree(), pair -> find(pair, state, ValueRules.spareSteps(), out));
+        EffectiveChange whole = change(null, state.tree());
+        compiled()
+                .walk()
+                .between(null, whole.to(), pair -> find(pair, state, whole.later(), ValueRules.spareSteps(), out));
     }
 
-    private void find(NodePair pair, TypedTree state, AtomicLong spareSteps, Consumer<Finding> out) {
+    private void find(
+            NodePair pair,
+            TypedTree state,
+            @Nullable EffectiveTree layers,
+            AtomicLong spareSteps,
+            Consumer<Finding> out) {
+        LayerRules.check(pair, layers, out);
         compiled().values().check(pair, spareSteps, out);
         references.check(pair, state.tree(), out);
         unique.check(pair, state, out);
     }
 
-    private void report(Finding found, Report out) {
-        out.add(() -> found.violation(types));
+    private void report(Finding found, EffectiveChange change, Report out) {
+        out.add(() -> LayerRules.explained(found.violation(types), found, change));
     }
 
     /** Returns a supplier for one thread that computes its value at most once. */

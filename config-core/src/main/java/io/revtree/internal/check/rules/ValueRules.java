@@ -35,13 +35,16 @@ final class ValueRules {
      * @throws io.revtree.InvalidSchemaException if a rule cannot be enforced
      */
     ValueRules(TreeSchema schema) {
-        RuleCompiler compiler = ServiceLoader.load(RuleCompiler.class, ValueRules.class.getClassLoader())
+        this.byType = schema.hasRules() ? compiler().compile(schema.ruleSource()) : Map.of();
+    }
+
+    private static RuleCompiler compiler() {
+        return ServiceLoader.load(RuleCompiler.class, ValueRules.class.getClassLoader())
                 .findFirst()
                 .or(() -> ServiceLoader.load(RuleCompiler.class).findFirst())
                 .orElseThrow(() -> new SchemaMismatchException(
                         "the schema of the tree has rules, which this program cannot check, so nothing was committed;"
                                 + " add io.revtree:config-rules to its class path"));
-        this.byType = compiler.compile(schema.ruleSource());
     }
 
     /** Returns the steps for the costly rules of one commit, or of one node in a check of a whole tree. */

@@ -42,6 +42,13 @@ public final class CopySealer implements ReadHooks {
     }
 
     private ByteString sealed(SecretValue value) {
+        SecretValue inherited = InheritedSecrets.atLayer(value);
+        return inherited == null
+                ? sealedInPlace(value)
+                : InheritedSecrets.text(inherited.holding(sealedInPlace(inherited)));
+    }
+
+    private ByteString sealedInPlace(SecretValue value) {
         try {
             ByteString text = switch (value.state(secrets.keyId())) {
                 case PLAIN -> secrets.sealed(value);

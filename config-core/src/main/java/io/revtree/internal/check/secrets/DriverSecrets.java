@@ -55,7 +55,7 @@ public record DriverSecrets(
     }
 
     private ByteString unmarked(SecretValue value) {
-        if (!value.isSealed() || value.keyId() == null) {
+        if (!value.isSealed() || (value.keyId() == null && !InheritedSecrets.isOne(value))) {
             return value.bytes();
         }
         if (!isCopy) {

@@ -10,6 +10,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.walk.LazyPath;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,10 +70,12 @@ public final class Revealer implements ReadHooks {
         return plain == sealed ? own : type.parse(plain);
     }
 
-    private ByteString revealed(SecretValue value) {
+    private ByteString revealed(SecretValue given) {
+        SecretValue value = Objects.requireNonNullElse(InheritedSecrets.atLayer(given), given);
         ByteString plain = value.isSealed() ? value.revealed(keyring) : value.bytes();
         if (plain == null) {
-            spoiled.accept(value.violation(value.whyHidden(keyring)));
+            spoiled.accept(
+                    value.violation((value.equals(given) ? "" : "is inherited, and ") + value.whyHidden(keyring)));
             return value.bytes();
         }
         revealed.accept(SecretScalars.quoted(value, plain));

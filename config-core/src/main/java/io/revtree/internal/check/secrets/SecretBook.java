@@ -17,6 +17,7 @@ import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -75,12 +76,17 @@ public final class SecretBook {
      * which these changes hide.
      */
     public List<ConfigChange> changesWithoutPlain(BlobId schema, Tree before, Tree after) {
+        return withoutPlain(schema, before, after, TreeDiff::changes);
+    }
+
+    /** Compares the two trees of such a preview in another way. */
+    public <R> R withoutPlain(BlobId schema, Tree before, Tree after, BiFunction<Tree, Tree, R> comparison) {
         TreeSecrets secrets = of(schema);
         if (secrets == null) {
-            return TreeDiff.changes(before, after);
+            return comparison.apply(before, after);
         }
         List<NodePair> changes = secrets.changes(before, after);
-        return TreeDiff.changes(
+        return comparison.apply(
                 secrets.replaced(
                         before, changes.stream().map(NodePair::reversed).toList(), SecretBook::hidden),
                 secrets.replaced(after, changes, SecretBook::hidden));

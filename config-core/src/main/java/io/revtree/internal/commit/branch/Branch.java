@@ -8,13 +8,13 @@ import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.internal.check.gate.Checks;
 import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.hooks.Hooks;
 import io.revtree.internal.check.secrets.EditSealer;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.diff.Guard;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.Retries;
@@ -330,7 +330,9 @@ public final class Branch {
             // A merge that confirms a waiting one changes nothing itself, but makes that one's change last.
             for (CommitObject waiting : deadlines.get().waitingMerges(this, head, merged)) {
                 Tree after = repository.tree(waiting);
-                guard.judgeCommit(
+                drafter.judge(
+                        guard,
+                        repository.schemas().pair(waiting.schema(), waiting.schema()),
                         repository.ancestor(
                                 Objects.requireNonNull(repository.commits().parent(waiting)), after),
                         after,

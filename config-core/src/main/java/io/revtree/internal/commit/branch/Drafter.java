@@ -11,8 +11,10 @@ import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.gate.Gate;
 import io.revtree.internal.check.gate.OneofCheck;
 import io.revtree.internal.check.gate.RemovedFieldCheck;
+import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.check.gate.SecretCheck;
 import io.revtree.internal.check.gate.UnstoredFieldCheck;
+import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.hooks.TimeLimit;
 import io.revtree.internal.check.secrets.ConvertedSecrets;
 import io.revtree.internal.check.secrets.TreeSecrets;
@@ -26,7 +28,7 @@ import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.tree.diff.Guard;
+import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.object.ObjectBatch;
 import io.revtree.internal.tree.path.Tree;
@@ -165,12 +167,21 @@ final class Drafter {
                 was = base.tree().in(repository.storedContext(own), known);
                 now = withOlderTypes(after, was.context(), known);
             }
-            guard.judgeCommit(was, now, changesSchema);
+            judge(guard, repository.schemas().pair(own, brought), was, now, changesSchema);
             return update.with(after);
         }
-        guard.judge().judge(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
+        guard.judgeOwnValues(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
         return new BranchUpdate.Merge(
                 after, merged, update instanceof BranchUpdate.Merge merge ? merge.schema() : null, true);
+    }
+
+    /** Lets a guard judge the change between two trees of one context, with its effect on heirs. */
+    void judge(Guard guard, SchemaPair schemas, Tree before, Tree after, boolean changesSchema) {
+        EffectiveChange change = repository
+                .checks()
+                .rules()
+                .effective(schemas, before, after, landed.get().tree());
+        guard.judgeCommit(change, change.inherits() ? repository.secrets().of(schemas.after()) : null, changesSchema);
     }
 
     /** Returns the schema that an update brings to a head with another one. */
@@ -381,7 +392,6 @@ final class Drafter {
                 next.tree(),
                 base.commit().schema(),
                 next.schema(),
-                repository.schemas().read(next.schema()).secretFields(),
                 next.moves(),
                 next.found());
     }

@@ -13,6 +13,7 @@ import io.revtree.internal.check.gate.RuleBook;
 import io.revtree.internal.check.hooks.TimeLimit;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.check.secrets.EditSealer;
+import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.check.secrets.SecretBook;
 import io.revtree.internal.check.secrets.SecretMerge;
@@ -28,6 +29,7 @@ import io.revtree.internal.commit.refs.RevisionParser;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.merge.MergeSettings;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.object.Envelope;
@@ -422,6 +424,19 @@ public final class Repository {
         MergeSettings ways = new MergeSettings(settings.mergePolicy(), schemas.effective(schema));
         TreeSecrets found = secrets.of(schemas.next(schema));
         return new SecretMerge(ways, found, keys, found == null ? List::of : new ResealingSearch(this, List.of(heads)));
+    }
+
+    /**
+     * Returns a tree with inherited values whose secrets can be revealed; null without inheritance.
+     *
+     * @param layered the schema that names the layers
+     * @param sealed the schema that marks the secrets
+     * @param stored a similar tree that is in the store
+     */
+    public @Nullable EffectiveTree effective(BlobId layered, BlobId sealed, Tree tree, Tree stored) {
+        return schemas.read(layered).inherits()
+                ? checks.rules().effective(layered, tree, stored, InheritedSecrets.of(secrets.of(sealed)))
+                : null;
     }
 
     /** Returns the secrets of the schemas that commits link. */

@@ -47,6 +47,10 @@ public final class SchemaWarnings {
 
     /** Warns of the program's rules that the schema of its next commit lacks. */
     void ofIdleRules(TreeSchema next) {
+        if (program.inherits() && !next.inherits()) {
+            LOG.warn(
+                    "The program declares layers, but nodes of the tree inherit nothing. Call upgradeSchema, or run: revtree schema --schema FILE");
+        }
         if (!program.hasRules() && !next.hasRules()) {
             return;
         }

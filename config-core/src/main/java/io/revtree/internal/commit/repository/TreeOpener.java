@@ -245,7 +245,6 @@ public final class TreeOpener {
                                 tree,
                                 null,
                                 schemaId,
-                                schema.secretFields(),
                                 true,
                                 sealed.violations()),
                         () -> empty,

@@ -110,7 +110,8 @@ public final class Blame {
                         leaves.get(i).path(),
                         leaves.get(i).pointer(),
                         commits[i],
-                        repository.commits().cuts().hasLostParent(commits[i], isFirstParent)))
+                        repository.commits().cuts().hasLostParent(commits[i], isFirstParent),
+                        null))
                 .toList();
     }
 

@@ -69,6 +69,7 @@ public final class CombinedSchemas {
         OwnerOptions options = optionsNewTo(both, List.of(stored), stored.hasRules())
                 .overlaidBy(optionsFor(stored, both, stored.hasRules()));
         TreeSchema made = withRuleDeclarationsOf(with(both, options), stored);
+        refuseLoss(stored.inheritance().pairsLackedBy(made.inheritance()));
         SecretComparison.checkMadeOf(made, stored);
         SecretComparison.checkSameMarks(stored, made);
         return withMigrationsOf(made, stored);
@@ -160,6 +161,7 @@ public final class CombinedSchemas {
         for (TreeSchema other : others) {
             left = left.newTo(schema.types, other.types);
         }
+        left = others.stream().anyMatch(TreeSchema::inherits) ? left : left.withoutInheritance();
         return movesValueRules ? left : left.overlaidBy(schema.options.valueRules());
     }
 

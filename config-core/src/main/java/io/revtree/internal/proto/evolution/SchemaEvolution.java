@@ -108,6 +108,12 @@ public final class SchemaEvolution {
                     .changesTo(other.options.withoutValueRules(), schema.types, other.types));
             changes.addAll(idleRuleChanges(schema, other));
         }
+        other.inheritance()
+                .pairsLackedBy(schema.inheritance())
+                .forEach(made -> changes.add(new SchemaChange("+ " + made, false)));
+        schema.inheritance()
+                .pairsLackedBy(other.inheritance())
+                .forEach(broken -> changes.add(new SchemaChange("- " + broken, false)));
         schema.options.only(OwnerOption.SECRET).lostIn(schema.types, other.types).stream()
                 // A message keeps its marks when a migration gives its values to free JSON.
                 .filter(mark -> schema.migrations().era() == other.migrations().era()

@@ -117,7 +117,7 @@ public enum OwnerOption {
                 GenericDescriptor from,
                 SchemaTypes types,
                 UnaryOperator<@Nullable GenericDescriptor> to) {
-            return new ReferencePath(types).renamed(value, (FieldDescriptor) from, to);
+            return new ReferencePath(types).renamed(value, SchemaTypes.owner(from), to);
         }
     },
 
@@ -156,6 +156,20 @@ public enum OwnerOption {
             return value.equals(OFF) ? "none" : Keyring.idOf(value);
         }
     },
+
+    /** It has no problem here, since a value with one is dropped on the way to other types. The gate refuses it instead. */
+    INHERITS(7761789, Target.MESSAGE, Form.TEXT, "inheritance") {
+        @Override
+        String carried(
+                String value,
+                GenericDescriptor from,
+                SchemaTypes types,
+                UnaryOperator<@Nullable GenericDescriptor> to) {
+            return Inheritance.renamed(value, (Descriptor) from, types, to);
+        }
+    },
+
+    INHERIT_DEEP(7761790, Target.MESSAGE, Form.BOOL, "inheritance"),
 
     FIELD_RULES(1159, Target.FIELD, "buf.validate.field", "buf.validate.FieldRules"),
     MESSAGE_RULES(1159, Target.MESSAGE, "buf.validate.message", "buf.validate.MessageRules"),
@@ -238,6 +252,10 @@ public enum OwnerOption {
         return this == REFERS_TO || this == UNIQUE;
     }
 
+    boolean isOfInheritance() {
+        return this == INHERITS || this == INHERIT_DEEP;
+    }
+
     /** Returns whether the option is a rule on a field, a oneof or a message. */
     boolean isRule() {
         return impliesRules() || (isValueRule() && this != PREDEFINED_RULE);
@@ -269,7 +287,7 @@ public enum OwnerOption {
             return older == null || newer == null || RuleStrength.weakens(older, newer);
         }
         return switch (this) {
-            case DEEP_MERGE, MERGE_KEY -> false;
+            case DEEP_MERGE, MERGE_KEY, INHERITS, INHERIT_DEEP -> false;
             case LEGACY_DISABLED, LEGACY_IGNORED -> was.equals(OFF);
             default -> !was.equals(OFF);
         };

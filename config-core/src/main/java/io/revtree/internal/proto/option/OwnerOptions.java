@@ -106,6 +106,20 @@ public final class OwnerOptions {
         return with(OwnerOption.SEALING_KEY, root, publicKey);
     }
 
+    /** Returns these options with the layers of the message with a full name; an empty text ends its inheritance. */
+    public OwnerOptions withLayers(String message, String layers) {
+        return (layers.isEmpty() ? withInheritDeep(message, false) : this).with(OwnerOption.INHERITS, message, layers);
+    }
+
+    /** Returns these options with deep inheritance on or off for the message with a full name. */
+    public OwnerOptions withInheritDeep(String message, boolean isOn) {
+        return with(OwnerOption.INHERIT_DEEP, message, isOn ? OwnerOption.ON : OFF);
+    }
+
+    public OwnerOptions withoutInheritance() {
+        return filter((place, value) -> !place.option().isOfInheritance());
+    }
+
     private OwnerOptions with(OwnerOption option, String name, String value) {
         return overlaidBy(new OwnerOptions(Map.of(new Slot(option, name), value)));
     }
@@ -251,8 +265,9 @@ public final class OwnerOptions {
         }
         GenericDescriptor found = place.in(types);
         if (found == null) {
-            return "its %s is declared, but no field of the schema's files has this name; write it as pkg.Message.field"
-                    .formatted(place.option().protoName());
+            boolean isMessage = place.option().target == OwnerOption.Target.MESSAGE;
+            return "its %s is declared, but no %s of the schema's files has this name; write it as pkg.Message%s"
+                    .formatted(place.option().protoName(), isMessage ? "message" : "field", isMessage ? "" : ".field");
         }
         boolean isFree = value.equals(OFF) && place.option().target != OwnerOption.Target.MESSAGE;
         return isFree ? null : place.option().problem(found, value, types);
@@ -301,7 +316,7 @@ public final class OwnerOptions {
                 lost);
     }
 
-    /** A rule or a secret goes to every type that reads the values of its own; any other option goes to the first. */
+    /** A rule, a secret or an inheritance goes to every type that reads the values of its own; any other option goes to the first. */
     private OwnerOptions carried(
             SchemaTypes from,
             SchemaTypes to,
@@ -317,7 +332,7 @@ public final class OwnerOptions {
             }
             List<@Nullable GenericDescriptor> targets = new ArrayList<>();
             targets.add(counterparts.apply(here));
-            if (option.isRule() || option == OwnerOption.SECRET) {
+            if (option.isRule() || option.isOfInheritance() || option == OwnerOption.SECRET) {
                 successors.apply(here).forEach(targets::add);
             }
             String renamed = option.carried(value, here, from, counterparts);

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -49,26 +48,35 @@ final class ReferencePath {
      * Returns a path with the names that its fields have in another version of the types. It stays as it is if it leads
      * nowhere, or to several containers whose new paths differ.
      *
-     * @param field the field that refers to the path
+     * @param holder the message that has the path, itself or in a field
      * @param to returns the counterpart of a field in that version
      */
-    String renamed(String path, FieldDescriptor field, UnaryOperator<@Nullable GenericDescriptor> to) {
-        boolean isAbsolute = path.startsWith("/");
-        List<String> segments = segments(path);
+    String renamed(String path, Descriptor holder, UnaryOperator<@Nullable GenericDescriptor> to) {
+        Set<String> paths = ends(path, holders(holder), to).map(End::path).collect(Collectors.toSet());
+        return paths.size() == 1
+                ? (path.startsWith("/") ? "/" : "") + paths.iterator().next()
+                : path;
+    }
+
+    /** Returns the types of the nodes, and the fields of the containers, to which a path leads from the nodes of a type. */
+    Set<GenericDescriptor> targets(String path, Descriptor node) {
+        return ends(path, Set.of(node), same -> same).map(End::declaration).collect(Collectors.toSet());
+    }
+
+    /** A place in the tree, which is the type of a node or the field of a container, with the renamed path to it. */
+    private record End(GenericDescriptor declaration, String path) {}
+
+    private Stream<End> ends(String path, Set<GenericDescriptor> nodes, UnaryOperator<@Nullable GenericDescriptor> to) {
+        List<String> segments = path.equals("/") ? List.of() : segments(path);
         int ups = (int) segments.stream().takeWhile(UP::equals).count();
-        // A place in the tree is the type of a node, or the field of a container.
-        Set<GenericDescriptor> declarations = isAbsolute ? Set.of(types.root()) : holders(field.getContainingType());
+        Set<GenericDescriptor> declarations = path.startsWith("/") ? Set.of(types.root()) : nodes;
         for (int i = 0; i < ups; i++) {
             declarations = declarations.stream().flatMap(this::parents).collect(Collectors.toSet());
         }
-        Set<String> paths = declarations.stream()
-                .map(start -> renamed(start, segments, ups, to))
-                .filter(Objects::nonNull)
-                .collect(Collectors.toSet());
-        return paths.size() == 1 ? (isAbsolute ? "/" : "") + paths.iterator().next() : path;
+        return declarations.stream().flatMap(start -> Stream.ofNullable(descend(start, segments, ups, to)));
     }
 
-    private @Nullable String renamed(
+    private @Nullable End descend(
             GenericDescriptor start, List<String> segments, int from, UnaryOperator<@Nullable GenericDescriptor> to) {
         List<String> renamed = new ArrayList<>(segments);
         GenericDescriptor declaration = start;
@@ -85,7 +93,7 @@ final class ReferencePath {
             renamed.set(i, there.getName());
             declaration = child.isRepeated() ? child : child.getMessageType();
         }
-        return String.join("/", renamed);
+        return new End(declaration, String.join("/", renamed));
     }
 
     /** Returns the types of the nodes whose own fields can hold a message; all of them if only an Any can. */

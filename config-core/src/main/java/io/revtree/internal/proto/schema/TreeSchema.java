@@ -14,6 +14,7 @@ import io.revtree.internal.proto.descriptor.AnyTypes;
 import io.revtree.internal.proto.descriptor.RootFileOption;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
 import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.option.Inheritance;
 import io.revtree.internal.proto.option.OwnerAnnotations;
 import io.revtree.internal.proto.option.OwnerOption;
 import io.revtree.internal.proto.option.OwnerOptions;
@@ -57,6 +58,8 @@ public final class TreeSchema {
 
     private final boolean isDeepMerge;
     private final boolean hasRules;
+    private final boolean inherits;
+    private volatile @Nullable Inheritance inheritance;
     private final SortedSet<String> secretFields;
     private final @Nullable String sealingKey;
     private final DeepTypes deepTypes = new DeepMergeTypes(this);
@@ -92,6 +95,7 @@ public final class TreeSchema {
         this.replacesKey = replacesKey;
         this.isDeepMerge = !options.of(OwnerOption.DEEP_MERGE).isEmpty();
         this.hasRules = options.has(OwnerOption.RULES);
+        this.inherits = options.has(OwnerOption.INHERITS) || options.has(OwnerOption.INHERIT_DEEP);
         this.secretFields = Collections.unmodifiableSortedSet(
                 new TreeSet<>(options.of(OwnerOption.SECRET).keySet()));
         this.sealingKey = options.of(OwnerOption.SEALING_KEY).get(root.fullName());
@@ -321,6 +325,21 @@ public final class TreeSchema {
     /** Returns the merge keys by the full names of their lists. */
     public SortedMap<String, String> mergeKeys() {
         return options.of(OwnerOption.MERGE_KEY);
+    }
+
+    /** Returns whether any type of node has layers. */
+    public boolean inherits() {
+        return inherits;
+    }
+
+    /** Returns the layers and the paired fields. */
+    public Inheritance inheritance() {
+        Inheritance made = inheritance;
+        if (made == null) {
+            made = new Inheritance(types, options);
+            inheritance = made;
+        }
+        return made;
     }
 
     /** Returns whether rules are on. */

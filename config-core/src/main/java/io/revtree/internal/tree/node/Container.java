@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Immutable map from keys to the children of one container: a hashed map, and edits on it that are not hashed yet. A
  * container without keys uses positions as keys, without gaps.
  */
-public sealed class Container permits VisibleChildren {
+public sealed class Container permits DerivedChildren, VisibleChildren {
 
     private static final PersistentSortedMap<Key, MapEdit<Node>> NO_EDITS = PersistentSortedMap.empty(Key::head);
 
@@ -59,7 +59,10 @@ public sealed class Container permits VisibleChildren {
 
     /** Returns whether both containers are hashed, and have the same children. */
     public final boolean isHashedAs(Container other) {
-        return edits.isEmpty() && other.edits.isEmpty() && settled.isSameAs(other.settled);
+        return !(this instanceof DerivedChildren || other instanceof DerivedChildren)
+                && edits.isEmpty()
+                && other.edits.isEmpty()
+                && settled.isSameAs(other.settled);
     }
 
     /** Returns the number of children. */
@@ -113,6 +116,9 @@ public sealed class Container permits VisibleChildren {
         }
         if (from instanceof VisibleChildren before) {
             return to instanceof VisibleChildren after ? before.differencesTo(after) : differences(from.hash(), to);
+        }
+        if (from instanceof DerivedChildren || to instanceof DerivedChildren) {
+            return DerivedChildren.between(from, to);
         }
         if (from.settled == to.settled && !(to instanceof VisibleChildren)) {
             return new BothEdited(from, to);

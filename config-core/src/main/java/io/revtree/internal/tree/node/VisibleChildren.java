@@ -6,13 +6,12 @@ import io.revtree.internal.tree.prolly.Difference;
 import io.revtree.internal.tree.prolly.MapEntry;
 import io.revtree.internal.tree.prolly.ProllyMap;
 import io.revtree.internal.util.collection.EditOwner;
+import io.revtree.internal.util.collection.MappedIterator;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.NoSuchElementException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,11 +63,11 @@ public final class VisibleChildren extends Container {
     }
 
     private Iterator<MapEntry<Node>> visible(Iterator<MapEntry<Node>> all) {
-        return new Present<>(all, entry -> entry(entry.key(), visible(entry.key(), entry.value())));
+        return new MappedIterator<>(all, entry -> entry(entry.key(), visible(entry.key(), entry.value())));
     }
 
     private Iterator<MapEntry<Node>> named(NavigableSet<Key> keys) {
-        return new Present<>(keys.iterator(), key -> entry(key, get(key)));
+        return new MappedIterator<>(keys.iterator(), key -> entry(key, get(key)));
     }
 
     private static @Nullable MapEntry<Node> entry(Key key, @Nullable Node child) {
@@ -85,11 +84,11 @@ public final class VisibleChildren extends Container {
                 first.add(all.next());
             }
             if (all.hasNext()) {
-                return new Present<>(keys.iterator(), key -> difference(key, get(key), to.get(key)));
+                return new MappedIterator<>(keys.iterator(), key -> difference(key, get(key), to.get(key)));
             }
             all = first.iterator();
         }
-        return new Present<>(
+        return new MappedIterator<>(
                 all,
                 each -> difference(each.key(), visible(each.key(), each.left()), to.visible(each.key(), each.right())));
     }
@@ -146,36 +145,5 @@ public final class VisibleChildren extends Container {
     @Override
     public Container edited(Key key, @Nullable Node child, long growth, @Nullable EditOwner owner) {
         return hash().edited(key, child, growth, owner);
-    }
-
-    /** The results of a function that are not null. */
-    private static final class Present<S, T> implements Iterator<T> {
-
-        private final Iterator<S> sources;
-        private final Function<S, @Nullable T> function;
-        private @Nullable T next;
-
-        Present(Iterator<S> sources, Function<S, @Nullable T> function) {
-            this.sources = sources;
-            this.function = function;
-        }
-
-        @Override
-        public boolean hasNext() {
-            while (next == null && sources.hasNext()) {
-                next = function.apply(sources.next());
-            }
-            return next != null;
-        }
-
-        @Override
-        public T next() {
-            T result = hasNext() ? next : null;
-            if (result == null) {
-                throw new NoSuchElementException();
-            }
-            next = null;
-            return result;
-        }
     }
 }

@@ -8,6 +8,8 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.node.Container;
 import io.revtree.internal.tree.node.Node;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.node.SetState;
 import io.revtree.internal.tree.path.Tree;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -106,6 +108,16 @@ public final class LazyPath implements Comparable<LazyPath> {
         }
         Container container = above.container(field());
         return container == null ? null : container.get(key);
+    }
+
+    /** Returns whether a set has the own fields of the node. */
+    public boolean isIn(NodeSet set) {
+        return set == NodeSet.ALL || (set != NodeSet.NONE && stateIn(set).has());
+    }
+
+    private SetState stateIn(NodeSet set) {
+        SetState state = parent == null ? set.root(type) : parent.stateIn(set).below(field());
+        return key == null ? state : state.below(key);
     }
 
     /** Returns this place by the types of another version of the schema; null if that lacks a field on the way. */

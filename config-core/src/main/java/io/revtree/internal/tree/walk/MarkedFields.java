@@ -184,7 +184,8 @@ public final class MarkedFields {
         }
     }
 
-    private static String text(FieldDescriptor field, Object value) {
+    /** Returns a value as a key would be written, without escapes. */
+    public static String text(FieldDescriptor field, Object value) {
         return switch (field.getType()) {
             case UINT32, FIXED32 -> Integer.toUnsignedString((Integer) value);
             case UINT64, FIXED64 -> Long.toUnsignedString((Long) value);

@@ -13,8 +13,11 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.inherit.EffectiveNode;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.ResolvedPath;
+import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.LazyPath;
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree of one commit, with the digests of targets and reads in it. It has the names of the stored schema, so programs of all
+ * The effective tree of one commit, with the digests of targets and reads in it. It has the names of the stored schema, so programs of all
  * versions record the same. Many targets share a read, so its digest is kept. Thread-safe.
  */
 public final class CommitState {
@@ -42,16 +45,54 @@ public final class CommitState {
 
     private final Repository repository;
     private final CommitObject commit;
+    private final Tree own;
+    private final @Nullable EffectiveTree effective;
     private final Tree tree;
     private final long birth;
     private final Map<Read, ByteString> reads = new ConcurrentHashMap<>();
 
-    /** @param birth that of the branch's ref. Commits of one birth descend from each other along first parents */
-    public CommitState(Repository repository, CommitObject commit, Tree tree, long birth) {
+    /**
+     * @param own the tree without inherited values: one in the store, or one with the stored types of the commit's schema
+     * @param birth that of the branch's ref. Commits of one birth descend from each other along first parents
+     */
+    public CommitState(Repository repository, CommitObject commit, Tree own, long birth) {
+        this(repository, commit, own, birth, repository.effective(commit.schema(), commit.schema(), own, own));
+    }
+
+    /** Creates a state that inherits otherwise than by the schema of its commit; for null, not at all. */
+    public CommitState(
+            Repository repository, CommitObject commit, Tree own, long birth, @Nullable EffectiveTree effective) {
         this.repository = repository;
         this.birth = birth;
         this.commit = commit;
-        this.tree = tree;
+        this.own = own;
+        this.effective = effective;
+        this.tree = effective == null ? own : effective.view(own);
+    }
+
+    /** Returns this state without inherited values. Its tree is hashed. */
+    public CommitState own() {
+        return effective == null ? this : new CommitState(repository, commit, own, birth, null);
+    }
+
+    /** Returns the state of this upgrade of the schema with the layers of an earlier one, so that only the sealing differs. */
+    public CommitState layeredAs(CommitState earlier) {
+        return new CommitState(
+                repository,
+                commit,
+                own,
+                birth,
+                repository.effective(earlier.commit.schema(), commit.schema(), own, own));
+    }
+
+    /** Returns the heirs at a path and below it. */
+    public Stream<EffectiveNode> heirsWithin(ConfigPath path) {
+        return effective == null || !own.exists(path) ? Stream.empty() : effective.heirsWithin(own, path);
+    }
+
+    /** Returns the effective tree with the types of a program. */
+    public Tree treeIn(TreeContext types) {
+        return types == own.context() ? tree : effective == null ? own.in(types) : effective.view(own.in(types));
     }
 
     public CommitObject commit() {
@@ -94,7 +135,7 @@ public final class CommitState {
     }
 
     public boolean has(String target) {
-        return unlessDamaged(() -> tree.find(ConfigPath.parse(target)) != null, true);
+        return unlessDamaged(() -> own.find(ConfigPath.parse(target)) != null, true);
     }
 
     /** Returns the digest of a target, which is the id of its node. */
@@ -104,7 +145,7 @@ public final class CommitState {
                     Node node = tree.find(ConfigPath.parse(target));
                     return node == null
                             ? Read.ABSENT
-                            : ByteString.copyFrom(node.id().toBytes());
+                            : ByteString.copyFrom(node.hash().id().toBytes());
                 },
                 Read.DAMAGED);
     }
@@ -152,8 +193,12 @@ public final class CommitState {
 
     /** Returns the paths of the nodes that a target or a node below it refers to, by the schema of this commit. */
     public List<String> referredBy(ConfigPath target) {
-        Tree own = tree.across(repository.storedContext(commit.schema()));
-        RuledState ruled = repository.checks().rules().state(commit.schema(), own, own, "");
+        Tree stored = own.across(repository.storedContext(commit.schema()));
+        RuledState ruled = repository
+                .checks()
+                .rules()
+                .state(commit.schema(), stored, stored, "")
+                .inheriting();
         Tree typed = ruled.state().tree();
         NodeType types = typed.context().rootType();
         ConfigPath path = Spelling.translate(target, tree.context().rootType(), types);
@@ -241,9 +286,13 @@ public final class CommitState {
     }
 
     private CommitState convertedBy(ForwardConversion conversion, CommitState older, ConfigPath path) {
-        Tree like = tree.across(repository.storedContext(commit.schema()));
-        return new CommitState(
-                repository, commit, conversion.at(older.tree.across(like.context()), path, like, effect -> {}), birth);
+        Tree like = own.across(repository.storedContext(commit.schema()));
+        Tree earlier = older.own.across(like.context());
+        // A device has its inherited values like any others, so they are converted as those of the heir.
+        Tree given = older.effective == null
+                ? earlier
+                : older.effective.view(earlier).hash();
+        return new CommitState(repository, commit, conversion.at(given, path, like, effect -> {}), birth, null);
     }
 
     /** Returns an earlier {@link #content} of a target without the values that migrations have dropped since. */

@@ -61,7 +61,7 @@ public final class Lineage {
     public Lineage(Repository repository, TargetPattern pattern, CommitState head, Merges merges) {
         this.repository = repository;
         this.pattern = pattern;
-        this.head = head;
+        this.head = head.own();
         this.merges = merges;
     }
 
@@ -255,7 +255,9 @@ public final class Lineage {
     }
 
     private CommitState state(CommitObject commit) {
-        return commit.id().equals(head.commit().id()) ? head : head.ancestor(commit);
+        return commit.id().equals(head.commit().id())
+                ? head
+                : head.ancestor(commit).own();
     }
 
     /** Renames keys of a map all at once. An entry under a new key is lost, unless it is renamed too. */

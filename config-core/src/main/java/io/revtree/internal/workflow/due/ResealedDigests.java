@@ -5,7 +5,9 @@ import io.revtree.ConfigPath;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.check.secrets.SecretMerge;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.store.BlobId;
 import java.util.HashMap;
 import java.util.Map;
@@ -64,17 +66,46 @@ public final class ResealedDigests {
 
     /** Returns a state that stands for an ancestor only at a path and below it. */
     private CommitState resealed(CommitState older, ConfigPath path) {
-        Tree tree = head.tree();
+        Tree tree = head.own().tree();
+        Tree earlier = older.own().tree();
         return older.unlessDamaged(
                 () -> {
-                    if (!tree.exists(path) || !older.tree().exists(path)) {
+                    if (!tree.exists(path) || !earlier.exists(path)) {
                         return older;
                     }
-                    ConfigPath place = Objects.requireNonNullElse(tree.outermostList(path), path);
-                    Tree restored = merger().carried(tree, tree.restore(place, older.tree()));
-                    return new CommitState(repository, older.commit(), restored, older.birth());
+                    Tree restored = tree.restore(Objects.requireNonNullElse(tree.outermostList(path), path), earlier);
+                    for (LazyPath layer : older.heirsWithin(path)
+                            .flatMap(heir -> heir.layers().stream())
+                            .distinct()
+                            .toList()) {
+                        restored =
+                                withLayer(restored, layer.typedBy(tree.context().rootType()), earlier);
+                    }
+                    Tree sealed = merger().carried(tree, restored);
+                    return new CommitState(
+                            repository,
+                            older.commit(),
+                            sealed,
+                            older.birth(),
+                            repository.effective(
+                                    older.commit().schema(), head.commit().schema(), sealed, tree));
                 },
                 older);
+    }
+
+    /** Returns a tree with the own fields that a layer has in an earlier one. */
+    private static Tree withLayer(Tree tree, @Nullable LazyPath layer, Tree earlier) {
+        if (layer == null) {
+            return tree;
+        }
+        Node was = layer.in(earlier);
+        if (layer.in(tree) != null) {
+            return tree.withRoot(layer.changedIn(
+                    tree.root(), layer.key(), node -> node.withOwn(was == null ? new byte[0] : was.own())));
+        }
+        return was == null
+                ? tree
+                : withLayer(tree, layer.parent(), earlier).restore(ConfigPath.parse(layer.toString()), earlier);
     }
 
     private SecretMerge merger() {

@@ -95,6 +95,7 @@ public final class Timeline {
     List<Step> recodingsAfter(long sequence, int era) {
         return recodings.computeIfAbsent(sequence, after -> {
             List<Step> steps = new ArrayList<>(stepsAfter(after, CommitObject::isSchemaUpgrade));
+            steps.replaceAll(step -> new Step(step.before(), step.after().layeredAs(step.before())));
             IntStream.range(era, head.era())
                     .mapToLong(past ->
                             firstWith(after + 1, state -> state.era() > past).sequence())

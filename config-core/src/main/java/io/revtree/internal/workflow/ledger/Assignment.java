@@ -9,10 +9,12 @@ import io.revtree.LimitExceededException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.SecretException;
 import io.revtree.internal.check.secrets.DriverSecrets;
+import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.tree.diff.DetachedNode;
+import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
@@ -24,6 +26,7 @@ import io.revtree.internal.workflow.state.TargetState;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.store.BlobId;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The input of one call: a target at one commit. It collects what the call reads. Thread-safe. */
@@ -207,7 +211,7 @@ public final class Assignment {
     private Tree programTree() {
         return isForAgent && !state.unknownToProgram().isEmpty()
                 ? state.tree()
-                : state.tree().in(ledger.repository().context(state.commit().schema()));
+                : state.treeIn(ledger.repository().context(state.commit().schema()));
     }
 
     /** @param isCopy true for the record of an earlier call */
@@ -228,6 +232,23 @@ public final class Assignment {
         return ResolvedPath.of(programTree().context().rootType(), ConfigPath.parse(place))
                         .container()
                 != null;
+    }
+
+    /** Returns the layers of the nodes at a path and below it, each with whether one of them inherits a secret from it. */
+    public Map<String, Boolean> layersWithin(String place) {
+        ConfigPath stored = Spelling.translate(
+                ConfigPath.parse(place),
+                programTree().context().rootType(),
+                state.tree().context().rootType());
+        Map<String, Boolean> layers = new LinkedHashMap<>();
+        Stream.ofNullable(stored).flatMap(state::heirsWithin).forEach(heir -> {
+            heir.layersOutside(NodeSet.NONE).forEach(layer -> layers.putIfAbsent(layer.toString(), false));
+            InheritedSecrets.layersOf(
+                            ledger.repository().secrets().of(state.commit().schema()), heir)
+                    .values()
+                    .forEach(layer -> layers.put(layer.toString(), true));
+        });
+        return layers;
     }
 
     /** Records a read. The call must not succeed if this throws. */

@@ -133,7 +133,8 @@ final class HeadComparison {
                     repository.context(commit.schema()).rootType(),
                     head.tree().context().rootType());
         }
-        boolean isRepaired = records.header().getIncomplete() && ReadableTargets.list(pattern, head.tree(), path -> {});
+        boolean isRepaired = records.header().getIncomplete()
+                && ReadableTargets.list(pattern, head.own().tree(), path -> {});
         if (next.equals(cursor) && !isRepaired) {
             return;
         }
@@ -304,10 +305,11 @@ final class HeadComparison {
     /** Passes on the targets at the head, perhaps twice. Returns false if damage may hide further ones. */
     private boolean listTargets(Consumer<String> targets) {
         Supplier<Boolean> readingAhead = () -> {
-            pattern.differing(head.tree().emptied(), head.tree(), targets);
+            pattern.differing(head.tree().emptied(), head.own().tree(), targets);
             return true;
         };
-        return head.unlessDamaged(readingAhead, false) || ReadableTargets.list(pattern, head.tree(), targets);
+        return head.unlessDamaged(readingAhead, false)
+                || ReadableTargets.list(pattern, head.own().tree(), targets);
     }
 
     /** A renamed field or enum value must not wipe a device. */

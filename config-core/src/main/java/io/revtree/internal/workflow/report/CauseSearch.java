@@ -107,7 +107,7 @@ final class CauseSearch {
             long middle = (from + to) / 2;
             return bisect(path, changed, from, middle, found) && bisect(path, changed, middle, to, found);
         }
-        if (!after.commit().isSchemaUpgrade()) {
+        if (!after.commit().isSchemaUpgrade() || new Step(after.layeredAs(before), after).changes(path, null)) {
             found.add(after.commit());
         }
         return true;

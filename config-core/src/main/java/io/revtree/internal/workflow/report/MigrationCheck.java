@@ -12,6 +12,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
@@ -55,17 +56,21 @@ public record MigrationCheck(
         Tree before = branch.treeOf(head, repository.storedContext(parent.schema()));
         Schemas schemas = repository.schemas();
         Map<List<NodeType>, Boolean> renamed = new HashMap<>();
+        Tree after = tree.in(types, branch.head().tree());
+        Tree start = repository
+                .conversions()
+                .typed(
+                        head.tree(),
+                        parent.schema(),
+                        types,
+                        schema,
+                        branch.head().tree());
+        EffectiveTree earlier = repository.effective(parent.schema(), parent.schema(), before, before);
         return new MigrationCheck(
-                new CommitState(repository, parent, before, head.birth()),
-                new CommitState(repository, parent, tree.in(types, branch.head().tree()), head.birth()),
-                repository
-                        .conversions()
-                        .typed(
-                                head.tree(),
-                                parent.schema(),
-                                types,
-                                schema,
-                                branch.head().tree()),
+                new CommitState(repository, parent, before, head.birth(), earlier),
+                new CommitState(
+                        repository, parent, after, head.birth(), repository.effective(schema, schema, after, after)),
+                earlier == null ? start : earlier.view(start),
                 Objects.requireNonNull(repository.conversions().between(parent.schema(), schema)),
                 (was, now) -> renamed.computeIfAbsent(
                         List.of(was, now),

@@ -6,6 +6,7 @@ import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
@@ -51,13 +52,18 @@ public final class ReachedTargets {
             Repository repository, CommitObject commit, Version before, Version after, boolean isUpgrade) {
         Tree to = after.tree.in(repository.storedContext(after.schema), before.tree);
         Tree from = isUpgrade ? to : before.tree.across(to.context());
+        EffectiveTree earlier =
+                repository.effective(before.schema, isUpgrade ? after.schema : before.schema, from, before.tree);
         int era = repository.schemas().eraOf(before.schema);
         if (era < repository.schemas().eraOf(after.schema)) {
             from = ForwardConversion.ofDevices(repository.schemas().read(after.schema), era)
                     .forComparison()
-                    .at(from, ConfigPath.ROOT, to, effect -> {});
+                    .at(earlier == null ? from : earlier.view(from).hash(), ConfigPath.ROOT, to, effect -> {});
+            earlier = null;
         }
-        this.step = new Step(new CommitState(repository, commit, from, 0), new CommitState(repository, commit, to, 0));
+        this.step = new Step(
+                new CommitState(repository, commit, from, 0, earlier),
+                new CommitState(repository, commit, to, 0, repository.effective(after.schema, after.schema, to, to)));
         this.typesBefore = repository.storedContext(before.schema).rootType();
     }
 

@@ -71,8 +71,8 @@ public record RolloutConditions(String name, Records records) {
         Map<ConfigPath, ConfigPath> moves = targets.stream().anyMatch(change::removes)
                 ? Moves.between(
                         change.after().schema(),
-                        change.before().tree(),
-                        change.after().tree())
+                        change.before().own().tree(),
+                        change.after().own().tree())
                 : Map.of();
         List<String> paths = targets.stream()
                 .filter(path -> !records.state(path).hasError() && !records.isAbsent(records.state(path)))

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
+import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -61,6 +62,12 @@ public final class AgentCall {
         JsonObject input = new CallInput(codec, settings.reads(), assignment::isContainer, settings.readsReferences())
                 .of(target, read -> {
                     rights.requireRead(path(), read);
+                    if (!ConfigPath.parse(read).startsWith(ConfigPath.parse(path()))) {
+                        assignment
+                                .layersWithin(read)
+                                .forEach((layer, hasSecret) ->
+                                        rights.requireLayer(read, layer, hasSecret && !settings.isSealed()));
+                    }
                     return assignment.view(revealing(read, rights));
                 });
         input.addProperty("path", path());

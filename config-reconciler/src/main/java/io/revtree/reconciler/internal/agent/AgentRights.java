@@ -8,4 +8,7 @@ public interface AgentRights {
 
     /** Throws unless the call for a target may have the plain secrets at a path, which may be that of the target. */
     void requireReveal(String target, String path);
+
+    /** Throws unless the agent may read a layer of the nodes at a path, and for true reveal its secrets. */
+    void requireLayer(String path, String layer, boolean reveals);
 }

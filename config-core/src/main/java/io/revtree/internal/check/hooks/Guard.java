@@ -1,6 +1,9 @@
-package io.revtree.internal.tree.diff;
+package io.revtree.internal.check.hooks;
 
 import io.revtree.ConfigPath;
+import io.revtree.internal.check.secrets.TreeSecrets;
+import io.revtree.internal.tree.diff.TreeDiff;
+import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.path.Tree;
 import java.util.HashSet;
@@ -23,8 +26,17 @@ public record Guard(
     /** The function that refuses a change by an exception. */
     public interface Judge {
 
-        /** Judges the change between two hashed trees of one context, without some places. */
-        void judge(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped);
+        /**
+         * Judges the change between two hashed trees of one context.
+         *
+         * @param secrets those that heirs can gain; null for none
+         * @param skipped the places whose own changes do not count
+         */
+        void judge(
+                EffectiveChange change,
+                @Nullable TreeSecrets secrets,
+                boolean changesSchema,
+                Predicate<ConfigPath> skipped);
     }
 
     /** Returns this guard for another commit. */
@@ -33,13 +45,18 @@ public record Guard(
     }
 
     /** Judges the whole change of a commit. */
-    public void judgeCommit(Tree before, Tree after, boolean changesSchema) {
-        judge.judge(before, after, changesSchema, ofHooks::contains);
+    public void judgeCommit(EffectiveChange change, @Nullable TreeSecrets secrets, boolean changesSchema) {
+        judge.judge(change, secrets, changesSchema, ofHooks::contains);
     }
 
     /** Judges one edit of a transaction, which before hooks are about to see. */
     public void judgeEdit(Tree before, Tree after) {
-        judge.judge(before, after, false, path -> false);
+        judgeOwnValues(before, after, false, path -> false);
+    }
+
+    /** Judges a part of a change, whose heirs are judged with the whole. */
+    public void judgeOwnValues(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped) {
+        judge.judge(new EffectiveChange(before, after, null, null), null, changesSchema, skipped);
     }
 
     /** Notes what before hooks have made of an edit. */

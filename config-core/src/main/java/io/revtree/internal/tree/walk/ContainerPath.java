@@ -1,10 +1,10 @@
-package io.revtree.internal.check.rules;
+package io.revtree.internal.tree.walk;
 
+import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.key.Key;
 import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
-import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The value of {@code refers_to}: the path of a container with keys, from the root or from the node that has the
  * reference. Each {@code ..} takes one segment off the path of that node. Immutable.
  */
-final class ContainerPath {
+public final class ContainerPath {
 
     /** A node, or one of its containers if the field is not null. */
-    record Location(LazyPath node, @Nullable ChildField container) {
+    public record Location(LazyPath node, @Nullable ChildField container) {
 
         @Override
         public String toString() {
@@ -32,7 +32,7 @@ final class ContainerPath {
     private final List<String> down;
     private final int up;
 
-    ContainerPath(String text) {
+    public ContainerPath(String text) {
         this.text = text;
         this.isAbsolute = text.startsWith("/");
         List<String> segments = List.of(text.substring(isAbsolute ? 1 : 0).split("/", -1));
@@ -41,9 +41,13 @@ final class ContainerPath {
         this.down = segments.subList(up, segments.size());
     }
 
+    /** Returns whether siblings have different containers. */
+    public boolean isBelowNode() {
+        return !isAbsolute && up == 0;
+    }
+
     /** Returns the container for a reference in a node; null if the path names no container with keys from there. */
-    @Nullable
-    Location from(LazyPath node) {
+    public @Nullable Location from(LazyPath node) {
         LazyPath start = node;
         while (isAbsolute && !start.isRoot()) {
             start = start.parent();
@@ -60,6 +64,17 @@ final class ContainerPath {
             }
         }
         return descend(at);
+    }
+
+    /** Returns the place that the value of a reference in a node names; null if no node can have it. */
+    public @Nullable LazyPath target(LazyPath node, String value) {
+        Location at = from(node);
+        ChildField container = at == null ? null : at.container();
+        if (at == null || container == null) {
+            return null;
+        }
+        Key key = key(container, container.key().isComposite() ? value : ConfigPath.encode(value));
+        return key == null ? null : at.node().child(container, key);
     }
 
     private @Nullable Location descend(Location start) {
@@ -87,7 +102,7 @@ final class ContainerPath {
     }
 
     /** Returns the key for a segment of a path; null if no child of the container can have it. */
-    static @Nullable Key key(ChildField container, String segment) {
+    private static @Nullable Key key(ChildField container, String segment) {
         try {
             return container.key().parse(segment);
         } catch (InvalidPathException badEscape) {
@@ -104,7 +119,7 @@ final class ContainerPath {
      * @param types all types of nodes, that of the root first
      * @param problems gets a description of each place from which the path names no container with keys
      */
-    List<ChildField> targets(NodeType holder, List<NodeType> types, Consumer<String> problems) {
+    public List<ChildField> targets(NodeType holder, List<NodeType> types, Consumer<String> problems) {
         Set<Kind> kinds = Set.of(new Kind(isAbsolute ? types.get(0) : holder, null));
         for (int i = 0; i < up; i++) {
             if (kinds.contains(new Kind(types.get(0), null))) {

@@ -1,0 +1,88 @@
+package io.revtree;
+
+import com.google.protobuf.ByteString;
+import io.revtree.internal.check.secrets.InheritedSecrets;
+import io.revtree.internal.check.secrets.TreeSecrets;
+import io.revtree.internal.tree.diff.ChangeSearch;
+import io.revtree.internal.tree.inherit.EffectiveChange;
+import io.revtree.internal.tree.inherit.EffectiveNode;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.tree.walk.LazyPath;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change of a commit as its guard sees it.
+ *
+ * @param secrets those that heirs can gain; null for none
+ * @param skipped the places whose own changes are not held against the author
+ */
+record GuardedChange(
+        EffectiveChange trees, @Nullable TreeSecrets secrets, boolean changesSchema, Predicate<ConfigPath> skipped)
+        implements CommitGuard.Change {
+
+    @Override
+    public @Nullable String firstChange(Region in, Region notIn) {
+        return Objects.toString(
+                ChangeSearch.first(trees.before(), trees.after(), in.set(), notIn.set(), skipped), null);
+    }
+
+    @Override
+    public @Nullable String firstEffectiveChange(Region in, Region notIn) {
+        String own = firstChange(in, notIn);
+        return own != null || !trees.inherits()
+                ? own
+                : Objects.toString(
+                        ChangeSearch.first(
+                                trees.from(), trees.to(), in.set(), notIn.set(), skipped.and(this::inheritsAlike)),
+                        null);
+    }
+
+    /** A hook's edit of an heir must not hide what the author has changed in its layers. */
+    private boolean inheritsAlike(ConfigPath path) {
+        if (trees.after().isContainer(path)) {
+            return false;
+        }
+        LazyPath place = LazyPath.of(trees.after().context().rootType(), path);
+        EffectiveNode before = trees.heirBefore(place);
+        EffectiveNode after = trees.heirAfter(place);
+        return before == null
+                || after == null
+                || Arrays.equals(
+                        before.withoutOwn().fields(), after.withoutOwn().fields());
+    }
+
+    @Override
+    public @Nullable String firstGainedLayer(Region readable, Region revealable) {
+        List<LazyPath> found = new ArrayList<>(1);
+        if (readable != Region.ALL || (secrets != null && revealable != Region.ALL)) {
+            trees.forEachHeir(pair -> {
+                EffectiveNode after = found.isEmpty() ? trees.heirAfter(pair.place()) : null;
+                if (after != null) {
+                    gained(trees.heirBefore(pair.place()), after, readable.set(), revealable.set())
+                            .limit(1)
+                            .forEach(found::add);
+                }
+            });
+        }
+        return found.isEmpty() ? null : found.get(0).toString();
+    }
+
+    private Stream<LazyPath> gained(
+            @Nullable EffectiveNode before, EffectiveNode after, NodeSet readable, NodeSet revealable) {
+        List<LazyPath> known = before == null ? List.of() : before.layers();
+        Stream<LazyPath> layers = after.layersOutside(readable).filter(layer -> !known.contains(layer));
+        Map<ByteString, LazyPath> ofSecrets = InheritedSecrets.layersOf(secrets, after);
+        ofSecrets.values().removeIf(layer -> layer.isIn(readable) && layer.isIn(revealable));
+        if (!ofSecrets.isEmpty()) {
+            InheritedSecrets.layersOf(secrets, before).forEach(ofSecrets::remove);
+        }
+        return Stream.concat(layers, ofSecrets.values().stream());
+    }
+}
