@@ -61,7 +61,7 @@ final class AddressedDevices implements Driver<Message> {
         }
         String profile = "/profs/" + Values.text(node, "prof");
         Values input = Values.of(target.path(), node)
-                .with(Values.of(profile, target.view().get(profile)).cells());
+                .with(new Cell(profile, "mtu"), Values.text(target.view().get(profile), "mtu"));
         if (!target.isRemoved()) {
             readers.add(target.path());
         }
@@ -111,7 +111,7 @@ final class AddressedDevices implements Driver<Message> {
     /** Returns the cells whose values a device gets. */
     static List<Cell> cellsOf(Values tree, String path) {
         return Stream.concat(
-                        FIELDS.stream().map(field -> new Cell(path, field)),
+                        Stream.concat(FIELDS.stream().map(field -> new Cell(path, field)), tree.inheritedBy(path)),
                         Stream.of(new Cell("/profs/" + tree.get(path, "prof"), "mtu")))
                 .toList();
     }

@@ -68,13 +68,16 @@ final class Installation implements AutoCloseable {
     private RecordingReceiver receiver = new RecordingReceiver();
     private List<String> earlierEvents = List.of();
 
-    Installation(Path keyFile, Clock clock, Driver<Message> driver, boolean sharesAddresses) {
+    Installation(Path keyFile, Clock clock, Driver<Message> driver, Set<Action> actions) {
         this.clock = clock;
         this.driver = driver;
         keyring = Keyring.generate(keyFile);
         Schema.Builder types =
                 Schema.builder(FILES, "Net").rules().secret("Dev.pw").sealWith(keyring.publicKey());
-        Schema schema = (sharesAddresses ? types : types.unique("Dev.ip")).build();
+        if (actions.contains(Action.SET_INHERITED)) {
+            types.refersTo("Dev.prof", "/profs").inherits("Dev", "prof", "..").secret("Site.pwd").secret("Dev.pwd");
+        }
+        Schema schema = (actions.contains(Action.SET_IDENTITY) ? types : types.unique("Dev.ip")).build();
         String empty = """
                 {"sites": [{"name": "a"}, {"name": "b"}], "profs": [{"name": "core", "mtu": "1500"}, {"name": "edge", "mtu": "1500"}]}""";
         ConfigRoot.builder(store, schema)

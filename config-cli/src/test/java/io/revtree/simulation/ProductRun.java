@@ -1,5 +1,6 @@
 package io.revtree.simulation;
 
+import java.util.stream.Collectors;
 import static io.revtree.simulation.Installation.MAIN;
 import static io.revtree.simulation.Installation.PUSH;
 
@@ -65,13 +66,13 @@ final class ProductRun {
     private final AdminCommands admin;
     private final List<TeamFolder> folders;
 
-    private ProductRun(Scheduler scheduler, Path keyFile, List<String> transcript, boolean sharesAddresses) {
+    private ProductRun(Scheduler scheduler, Path keyFile, List<String> transcript, Set<Action> actions) {
         this.scheduler = scheduler;
         this.transcript = transcript;
         devices = new AddressedDevices(scheduler);
         Instant start = Instant.parse("2030-01-01T00:00:00Z");
         product = new Installation(
-                keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices, sharesAddresses);
+                keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices, actions);
         addDevicesAndBranches(product);
         hosts = new PullingHosts(product, scheduler, devices::isReachable);
         history = new ServedHistory(product, devices);
@@ -115,7 +116,7 @@ final class ProductRun {
                     scheduler,
                     keyFile,
                     transcript,
-                    script.stream().anyMatch(step -> step.action() == Action.SET_IDENTITY));
+                    script.stream().map(Step::action).collect(Collectors.toSet()));
             try {
                 run.restUntilNextStep();
                 script.forEach(step -> results.add(run.take(step)));
@@ -189,7 +190,7 @@ final class ProductRun {
     private boolean isOwnWork(Step step) {
         return step.user() == step.team()
                 && switch (step.action()) {
-                    case SET, ADD, REMOVE, EXPORT, APPLY -> true;
+                    case SET, SET_INHERITED, ADD, REMOVE, EXPORT, APPLY -> true;
                     case CATCH_UP -> !admin.hasChangedSchemaOf(step.team().branch());
                     default -> false;
                 };
@@ -200,7 +201,8 @@ final class ProductRun {
         switch (step.action()) {
             case SET -> tree.set(step, step.branch());
             case SET_PROFILE -> tree.setProfile(step);
-            case SET_WHERE -> tree.setWhere(step);
+            case SET_INHERITED -> tree.setInherited(step);
+case SET_WHERE -> tree.setWhere(step);
             case IMPORT_TABLE -> tree.importTable(step);
             case ADD -> tree.add(step);
             case REMOVE -> tree.remove(step);

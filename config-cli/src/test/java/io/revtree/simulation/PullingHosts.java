@@ -87,7 +87,7 @@ final class PullingHosts {
         Values tree = product.plain(MAIN);
         for (TargetStatus target : product.root().reconcilers().targets(PULL, TargetQuery.ALL)) {
             Values wanted =
-                    tree.within(target.path()).with(tree.within("/profs").cells());
+                    tree.effective(target.path()).with(tree.within("/profs").cells());
             Values actual = hosts.getOrDefault(target.path(), Values.NONE);
             Promise.APPLIED_IS_TRUE.check(
                     target.state() != TargetStatus.State.APPLIED || wanted.equals(actual),

@@ -73,7 +73,7 @@ record Step(int number, Action action, long seed) {
         return switch (field) {
             case "vlan" -> chance("bad", 12) ? AddressedDevices.BAD_VLAN : choose("vlan", List.of("1", "2", "3"));
             case "prof" -> choose("prof", List.of("core", "edge"));
-            case "mtu" -> String.valueOf(9000 + number);
+            case "mtu", "dns" -> String.valueOf(9000 + number);
             default -> team().marker() + field + "-" + number;
         };
     }

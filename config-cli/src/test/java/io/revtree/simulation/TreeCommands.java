@@ -60,6 +60,15 @@ final class TreeCommands {
         set(step, branch, step.cell(product.plain(branch)));
     }
 
+    /** Only team A has secrets in a layer, since a new device needs the right to reveal them. */
+    void setInherited(Step step) {
+        boolean isSecret = step.team() == User.A && step.chance("secret", 50);
+        String node = step.chance("override", 25)
+                ? step.device(product.plain(step.branch()))
+                : isSecret || step.chance("site", 40) ? step.team().site() : "/profs/edge";
+        set(step, step.branch(), new Cell(node, isSecret ? "pwd" : "dns"));
+    }
+
     void setProfile(Step step) {
         set(step, step.branch(), new Cell("/profs/edge", "mtu"));
     }

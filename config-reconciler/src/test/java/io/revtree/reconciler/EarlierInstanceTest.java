@@ -78,6 +78,23 @@ class EarlierInstanceTest extends Campuses {
     }
 
     @Test
+    void itNeitherWritesNorCallsOnceNodesInherit() throws Exception {
+        ConfigRoot root = create(1);
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+        AtomicInteger oldCalls = new AtomicInteger();
+        Object instance = start(earlier, old, oldCalls);
+        arrived(root);
+
+        closing(ConfigRoot.builder(store, root.head().schema().toBuilder().inherits("campus.Switch", "..").build()).load()).upgradeSchema("inherit");
+        setVlan(root, "s0", 2);
+
+        await(() -> earlier.call(instance, "problem").toString().contains("requires inheritance"));
+        assertThatThrownBy(() -> earlier.call(old, "setField", "/", "note", "x")).hasMessageContaining("requires inheritance");
+        assertThat(oldCalls).hasValue(1);
+    }
+
+    @Test
     void itServesNoAgentsThatExpectTheNativeForm() throws Exception {
         ConfigRoot root = create(1);
         push(root).nativeForm(true).registerForAgents(List.of(), false);
