@@ -1,5 +1,8 @@
 package io.revtree.service;
 
+import org.jspecify.annotations.Nullable;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
@@ -53,6 +56,14 @@ public interface TreeState extends NodeReader, NodeLookup {
      * @throws SecretException if there is no private key, or a wrong one; at a server, the first read throws
      */
     NodeReader revealing(Unrevealed unrevealed);
+
+    /** Returns the layers of a node, with the values that they offer; null unless it exists and its type has layers. */
+    @Nullable
+    Heritage heritage(String path);
+
+    /** Returns the nodes that inherit from a node; null if the caller sees none. */
+    @Nullable
+    Heirs heirs(String path);
 
     /** Returns the entity tag of a node or a container, which a {@link Condition} can require. */
     ContentTag tag(String path, int depth);

@@ -64,6 +64,7 @@ public final class Routes {
                 new Route("GET", "/v1/state", READ, StateResource::state),
                 new Route("GET", "/v1/exists", READ, StateResource::exists),
                 new Route("GET", "/v1/keys", READ, StateResource::keys),
+                new Route("GET", "/v1/inheritance", READ, StateResource::inheritance),
                 new Route("POST", TABLE, READ, TableResource::reply),
                 new Route("GET", "/v1/violations", READ, RulesResource::violations),
                 new Route("GET", "/v1/references", READ, RulesResource::references),

@@ -1,5 +1,7 @@
 package io.revtree.server.resource;
 
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.PageRequest;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
@@ -11,7 +13,7 @@ import io.revtree.service.TreeState;
 import io.revtree.service.json.BinaryValues;
 import io.revtree.service.json.TreeJson;
 
-/** Reads of one state other than those of a single place's content: {@code state}, {@code exists} and {@code keys}. */
+/** Reads of one state other than those of a single place's content: {@code state}, {@code exists}, {@code inheritance} and {@code keys}. */
 public final class StateResource {
 
     private StateResource() {}
@@ -42,6 +44,21 @@ public final class StateResource {
         call.parameters().refuseOthers();
         boolean exists = state.exists(path);
         return Reply.object(out -> out.name("exists").value(exists)).showing(state.commit());
+    }
+
+    /** Answers with the layers of the node at {@code path}, and on request with its heirs. */
+    static Reply inheritance(HttpCall call) {
+        TreeState state = call.state();
+        String path = call.parameters().required("path");
+        boolean hasHeirs = call.parameters().flag("heirs");
+        call.parameters().refuseOthers();
+        Heritage heritage = state.heritage(path);
+        Heirs heirs = hasHeirs ? state.heirs(path) : null;
+        return Reply.object(out -> {
+                    TreeJson.PLAIN.member(out, "heritage", heritage);
+                    TreeJson.PLAIN.member(out, "heirs", heirs);
+                })
+                .showing(state.commit());
     }
 
     /** Answers with one page of the keys in the container {@code path}, and with the number of all. */

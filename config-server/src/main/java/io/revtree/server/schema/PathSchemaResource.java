@@ -68,6 +68,9 @@ final class PathSchemaResource {
             if (!schema.secretFields().isEmpty()) {
                 out.name("secrets").value(true);
             }
+            if (!state.schema().layers().isEmpty()) {
+                out.name("inheritance").value(true);
+            }
             if (hasReferences) {
                 out.name("references").value(true);
             }

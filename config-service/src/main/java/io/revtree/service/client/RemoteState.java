@@ -1,5 +1,7 @@
 package io.revtree.service.client;
 
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
@@ -118,6 +120,21 @@ class RemoteState implements TreeState {
     @Override
     public NodeReader revealing(Unrevealed unrevealed) {
         return new RemoteReveals(this, unrevealed);
+    }
+
+    @Override
+    public @Nullable Heritage heritage(String path) {
+        return inheritance(read("inheritance", path), "heritage", Heritage.class);
+    }
+
+    @Override
+    public @Nullable Heirs heirs(String path) {
+        return inheritance(read("inheritance", path).flag("heirs", true), "heirs", Heirs.class);
+    }
+
+    private <R extends Record> @Nullable R inheritance(ApiRequest request, String member, Class<R> type) {
+        JsonObject part = connection.json(request, answer -> answer).getAsJsonObject(member);
+        return part == null ? null : answers.read(type, part);
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.revtree.service.root;
 
+import org.jspecify.annotations.Nullable;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -97,6 +101,20 @@ class SnapshotState implements TreeState {
     @Override
     public NodeReader revealing(Unrevealed unrevealed) {
         return new RevealingReader(root, snapshot, filter, unrevealed);
+    }
+
+    @Override
+    public @Nullable Heritage heritage(String path) {
+        return place(path).isContainer() ? null : Bridge.CORE.heritage(inheriting(path), path);
+    }
+
+    @Override
+    public @Nullable Heirs heirs(String path) {
+        return place(path).isContainer() ? null : Bridge.CORE.heirs(inheriting(path), path);
+    }
+
+    private ConfigSnapshot inheriting(String path) {
+        return Bridge.CORE.effective(reading(path), filter.permit()::refusal);
     }
 
     @Override
