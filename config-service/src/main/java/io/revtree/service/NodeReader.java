@@ -1,5 +1,6 @@
 package io.revtree.service;
 
+import java.util.function.Supplier;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.NodeNotFoundException;
@@ -25,6 +26,9 @@ public interface NodeReader {
     default Message item(String path, int depth) {
         return get(path, depth);
     }
+
+    /** Throws the refusal that a layer would cause at one of some {@linkplain #item items}, so that an answer can be refused before it begins. */
+    default void requireLayers(Supplier<Stream<String>> paths, int depth) {}
 
     /** Returns the children in a container, in the order of their keys. The stream must be closed. */
     Stream<Message> list(String container, int depth);

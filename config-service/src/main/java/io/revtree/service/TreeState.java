@@ -57,6 +57,12 @@ public interface TreeState extends NodeReader, NodeLookup {
      */
     NodeReader revealing(Unrevealed unrevealed);
 
+    /**
+     * Returns this state with inherited values in its nodes, searches, blames and tags. A read that covers a node with a hidden layer is
+     * refused before its first result. A search that continues after a path is refused when it meets that node.
+     */
+    TreeState effective();
+
     /** Returns the layers of a node, with the values that they offer; null unless it exists and its type has layers. */
     @Nullable
     Heritage heritage(String path);
@@ -82,7 +88,7 @@ public interface TreeState extends NodeReader, NodeLookup {
     TextMatches search(TextSearch search, int limit);
 
     /**
-     * Reports all violations of the tree's rules in this state, while they are found. A tree without rules has none.
+     * Reports all violations of the tree's rules in this state, while they are found. A tree without rules or inheritance has none.
      *
      * @param out takes each violation
      */

@@ -1,5 +1,7 @@
 package io.revtree.cli.read;
 
+import picocli.CommandLine.Mixin;
+import java.util.Objects;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
@@ -29,7 +31,8 @@ import picocli.CommandLine.Parameters;
             "Print the commit that set each value of a node.",
             "Each line has a field path, then the columns of log, separated by tabs. A list, map, Struct or Any is one line"
                     + " as far as one commit has set all of it.",
-            "A value that may be from a pruned commit has no author, and the next kept commit."
+            "With --effective, the path of the node that gives the value follows the field path.",
+"A value that may be from a pruned commit has no author, and the next kept commit."
         },
         footer = {"", "Examples:", "  revtree blame /devices/olt-01", "  revtree blame /listeners/web 'routes[2]'"})
 public final class BlameCommand extends ReadCommand {
@@ -47,31 +50,53 @@ public final class BlameCommand extends ReadCommand {
     @Option(names = "--whole", description = "Print one line for each list, map, Struct and Any, with its last change.")
     private boolean isWhole;
 
+    @Mixin
+    private EffectiveOption effective = new EffectiveOption();
+
+    /** The commit of a line, and the leaves that the line stands for. */
+    private record Origin(Commit commit, List<LeafOrigin> leaves) {
+
+        /** Returns the paths of the nodes that give the leaves of an heir. */
+        String nodes(String heir) {
+            return leaves.isEmpty() ? heir : leaves.stream()
+                    .map(leaf -> Objects.requireNonNullElse(leaf.layer(), heir))
+                    .distinct()
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
     @Override
-    void read(TreeConnection tree, TreeState state, Output out) {
+    void read(TreeConnection tree, TreeState own, Output out) {
+        TreeState state = effective.of(own);
         if (field != null && isWhole) {
             throw usage("--whole is for all fields of a node; leave out FIELD or --whole");
         }
-        Map<String, Commit> lines = new LinkedHashMap<>();
+        Map<String, Origin> lines = new LinkedHashMap<>();
         if (field == null) {
             addFields(state, lines);
         } else {
             state.blame(path, FieldPath.parse(field), false)
-                    .forEach(leaf -> lines.put(leaf.field().toString(), leaf.commit()));
+                    .forEach(leaf -> lines.put(leaf.field().toString(), new Origin(leaf.commit(), List.of(leaf))));
             if (lines.isEmpty()) {
+if (!effective.isGiven()) {
+EffectiveOption.noteUnset(own, path, field, this::note);
+}
                 throw new CommandFault(
                         path + " " + field + ": is unset; log " + path + " lists the commits that may have cleared it");
             }
         }
         Style style = out.style();
         int width = lines.keySet().stream().mapToInt(String::length).max().orElse(0);
-        lines.forEach((value, commit) -> out.line(style.place(style.column(value, width)) + "\t"
-                + (state.isInexact(commit, false)
-                        ? CommitLines.inexactLine(commit, style)
-                        : CommitLines.line(commit, style))));
+        String heir = effective.isGiven() ? state.place(path).path().toString() : path;
+        int nodesWidth = lines.values().stream().mapToInt(origin -> origin.nodes(heir).length()).max().orElse(0);
+        lines.forEach((value, origin) -> out.line(style.place(style.column(value, width)) + "\t"
+                + (effective.isGiven() ? style.column(origin.nodes(heir), nodesWidth) + "\t" : "")
+                + (state.isInexact(origin.commit(), false)
+                        ? CommitLines.inexactLine(origin.commit(), style)
+                        : CommitLines.line(origin.commit(), style))));
     }
 
-    private void addFields(TreeState state, Map<String, Commit> lines) {
+    private void addFields(TreeState state, Map<String, Origin> lines) {
         Descriptor type = state.get(path, 0).getDescriptorForType();
         Map<String, Commit> fields = new LinkedHashMap<>();
         state.blame(path, false, false)
@@ -79,26 +104,26 @@ public final class BlameCommand extends ReadCommand {
                         FieldValues.valuePath(type, name),
                         commit,
                         BinaryOperator.maxBy(Comparator.comparing(Commit::time))));
-        List<LeafOrigin> all = isWhole ? List.of() : state.blame(path, FieldPath.NODE, false);
+        List<LeafOrigin> all = isWhole && !effective.isGiven() ? List.of() : state.blame(path, FieldPath.NODE, false);
         fields.forEach((name, commit) -> {
             FieldPath place = FieldPath.parse(name);
             List<LeafOrigin> leaves =
                     all.stream().filter(leaf -> leaf.field().startsWith(place)).toList();
-            if (haveOneCommit(leaves)) {
-                lines.put(name, commit);
+            if (isWhole || haveOneOrigin(leaves)) {
+lines.put(name, new Origin(commit, leaves));
             } else {
                 addParts(leaves, place.steps().size(), lines);
             }
         });
     }
 
-    /** Adds a line for each greatest part of a value that one commit has set. The paths of the leaves share their first steps. */
-    private static void addParts(List<LeafOrigin> leaves, int shared, Map<String, Commit> lines) {
-        if (haveOneCommit(leaves)) {
+    /** Adds a line for each greatest part of a value that one commit has set in one node. The paths of the leaves share their first steps. */
+    private static void addParts(List<LeafOrigin> leaves, int shared, Map<String, Origin> lines) {
+        if (haveOneOrigin(leaves)) {
             FieldPath first = leaves.get(0).field();
             FieldPath place =
                     leaves.size() == 1 ? first : new FieldPath(first.steps().subList(0, shared));
-            lines.put(place.toString(), leaves.get(0).commit());
+            lines.put(place.toString(), new Origin(leaves.get(0).commit(), leaves));
             return;
         }
         leaves.stream()
@@ -107,9 +132,9 @@ public final class BlameCommand extends ReadCommand {
                 .forEach((step, part) -> addParts(part, shared + 1, lines));
     }
 
-    private static boolean haveOneCommit(List<LeafOrigin> leaves) {
+    private static boolean haveOneOrigin(List<LeafOrigin> leaves) {
         return leaves.stream()
                 .allMatch(
-                        leaf -> leaf.commit().id().equals(leaves.get(0).commit().id()));
+                        leaf -> leaf.commit().id().equals(leaves.get(0).commit().id()) && Objects.equals(leaf.layer(), leaves.get(0).layer()));
     }
 }

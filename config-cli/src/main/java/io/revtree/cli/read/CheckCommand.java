@@ -31,11 +31,14 @@ public final class CheckCommand extends ReadCommand {
 
     @Override
     void read(TreeConnection tree, TreeState state, Output out) {
-        if (!state.schema().hasRules()) {
+        if (!state.schema().hasRules() && state.schema().layers().isEmpty()) {
             note("this tree has no rules, so nothing was checked; schema --rules switches on those of its protos");
             return;
         }
-        ViolationLines lines = new ViolationLines(out);
+        if (!state.schema().hasRules()) {
+note("this tree has no rules, so only its inheritance is checked");
+}
+ViolationLines lines = new ViolationLines(out);
         state.checkRules(violation -> {
             count++;
             if (isJson) {

@@ -66,6 +66,9 @@ public final class DiffCommand extends ServiceCommand {
     @Mixin
     private DiffStyle style = new DiffStyle();
 
+    @Mixin
+    private EffectiveOption effective = new EffectiveOption();
+
     private boolean hasChanges;
 
     @Override
@@ -111,7 +114,7 @@ public final class DiffCommand extends ServiceCommand {
     private DiffRequest request(TreeConnection tree, String after, @Nullable String below) {
         int dots = from.indexOf(RANGE);
         if (dots < 0 || isRef(tree, from.split("~", 2)[0])) {
-            return new DiffRequest(from, orBranch(after, tree), below, false);
+            return new DiffRequest(from, orBranch(after, tree), below, false, effective.isGiven());
         }
         if (!after.isEmpty()) {
             throw usage(from + " names both states; leave out " + after);
@@ -120,7 +123,7 @@ public final class DiffCommand extends ServiceCommand {
                 orBranch(from.substring(0, dots), tree),
                 orBranch(from.substring(dots + RANGE.length()), tree),
                 below,
-                true);
+                true, effective.isGiven());
     }
 
     /** Returns whether the dots are part of the name of a branch or a tag. */

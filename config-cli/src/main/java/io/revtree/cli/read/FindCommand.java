@@ -1,5 +1,8 @@
 package io.revtree.cli.read;
 
+import io.revtree.cli.command.StoreAddress;
+import java.util.Map;
+import java.util.stream.Collectors;
 import io.revtree.FoundNode;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
@@ -102,8 +105,10 @@ public final class FindCommand extends RevealingCommand {
             throw usage("give a PATTERN such as '/**', or --text TEXT");
         }
         Search search = new Search(pattern, arguments, null);
-        UnaryOperator<FoundNode> shown =
-                node -> reveals() ? new FoundNode(node.path(), content.get(node.path(), 0)) : node;
+        if (!isEffective()) {
+EffectiveOption.noteConditions(state.schema(), pattern, arguments, this::note);
+}
+UnaryOperator<FoundNode> shown = reveals() ? revealed(state, content, search) : UnaryOperator.identity();
         if (isTable) {
             TableExport table = new TableExport(state, pattern, columns, isNative(), () -> state.find(search));
             table.write(
@@ -118,6 +123,19 @@ public final class FindCommand extends RevealingCommand {
         JsonCodec codec = codec(tree, 0).asFile(false);
         try (Stream<FoundNode> nodes = state.find(search)) {
             nodes.map(shown).forEach(node -> out.line(node.path() + "\t" + codec.line(node.message())));
+        }
+    }
+
+    /** Returns the function that gives a found node its plain secrets. */
+    private UnaryOperator<FoundNode> revealed(TreeState state, NodeReader content, Search search) {
+        UnaryOperator<FoundNode> plain = node -> new FoundNode(node.path(), content.get(node.path(), 0));
+        if (!isEffective() || address() instanceof StoreAddress) {
+            return plain;
+        }
+        // A server can refuse the inherited secret of any node, and then nothing must be printed.
+        try (Stream<FoundNode> nodes = state.find(search)) {
+            Map<String, FoundNode> all = nodes.collect(Collectors.toMap(FoundNode::path, plain));
+            return node -> all.getOrDefault(node.path(), node);
         }
     }
 

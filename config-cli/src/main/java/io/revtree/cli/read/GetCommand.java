@@ -74,7 +74,10 @@ public final class GetCommand extends RevealingCommand {
             if (levels != 0) {
                 throw usage("--field names one of the node's own values; leave out --depth and --deep");
             }
-            NestedValue value = content.get(path, NodeValues.path(field));
+            if (!isEffective()) {
+EffectiveOption.noteUnset(state, path, field, this::note);
+}
+NestedValue value = content.get(path, NodeValues.path(field));
             JsonCodec codec = codec(tree, -1).asFile(false);
             out.line(
                     given == Format.YAML

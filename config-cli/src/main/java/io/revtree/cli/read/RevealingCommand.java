@@ -34,7 +34,14 @@ abstract class RevealingCommand extends ReadCommand {
     @Mixin
     private KeyFileOption key = new KeyFileOption();
 
-    final boolean reveals() {
+    @Mixin
+    private EffectiveOption effective = new EffectiveOption();
+
+    final boolean isEffective() {
+return effective.isGiven();
+}
+
+final boolean reveals() {
         return reveals;
     }
 
@@ -56,7 +63,8 @@ abstract class RevealingCommand extends ReadCommand {
     }
 
     @Override
-    final void read(TreeConnection tree, TreeState state, Output out) {
+    final void read(TreeConnection tree, TreeState own, Output out) {
+TreeState state = effective.of(own);
         if (!reveals) {
             AtomicBoolean isUnusable = new AtomicBoolean();
             print(

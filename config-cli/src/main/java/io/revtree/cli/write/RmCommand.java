@@ -50,7 +50,7 @@ public final class RmCommand extends WriteCommand {
         if (where.isGiven() && (all || paths.size() > 1)) {
             throw usage("--where takes one pattern, without --all; repeat --where for each condition");
         }
-        return tree -> where.write(paths.stream().map(this::edit).toList(), tree.head(), terminal());
+        return tree -> where.write(paths.stream().map(this::edit).toList(), tree.head(), terminal(), this::note);
     }
 
     private Edit edit(String path) {

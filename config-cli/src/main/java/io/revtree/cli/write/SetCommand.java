@@ -60,7 +60,7 @@ public final class SetCommand extends FieldsCommand {
 
     @Override
     Write write(Edit edit, TreeConnection tree) {
-        return where.write(List.of(edit), tree.head(), terminal());
+        return where.write(List.of(edit), tree.head(), terminal(), this::note);
     }
 
     /** Returns the node by which values are read: that of the path, or the first one that is selected. */
@@ -68,7 +68,8 @@ public final class SetCommand extends FieldsCommand {
         if (!where.isGiven()) {
             return new FoundNode(head.place(path).path().toString(), head.get(path, 0));
         }
-        try (Stream<FoundNode> nodes = head.find(new Search(path, where.conditions(), null))) {
+        where.noteInheritable(path, head, this::note);
+try (Stream<FoundNode> nodes = head.find(new Search(path, where.conditions(), null))) {
             return nodes.findFirst().orElseThrow(() -> Write.Bulk.noMatch(path, TreeState.isPartial(head.commit())));
         }
     }

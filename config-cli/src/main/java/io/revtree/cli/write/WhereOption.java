@@ -1,5 +1,7 @@
 package io.revtree.cli.write;
 
+import java.util.function.Consumer;
+import io.revtree.cli.read.EffectiveOption;
 import io.revtree.InvalidPathException;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
@@ -25,7 +27,9 @@ final class WhereOption {
                     "Take PATH as a pattern, and change all nodes that meet this condition of find, in one commit. It can be repeated.")
     private List<String> conditions = List.of();
 
-    List<String> conditions() {
+    private boolean isNoted;
+
+List<String> conditions() {
         return conditions;
     }
 
@@ -33,9 +37,18 @@ final class WhereOption {
         return !conditions.isEmpty();
     }
 
+    /** Notes once that the conditions pass over inherited values, if they can. */
+    void noteInheritable(String pattern, TreeState head, Consumer<String> note) {
+        if (!isNoted) {
+            isNoted = true;
+            EffectiveOption.noteConditions(head.schema(), pattern, conditions, note);
+        }
+    }
+
     /** Returns the write of edits, or with the option that of one edit of many nodes. */
-    Write write(List<Edit> edits, TreeState head, Terminal terminal) {
-        if (isGiven()) {
+    Write write(List<Edit> edits, TreeState head, Terminal terminal, Consumer<String> note) {
+if (isGiven()) {
+noteInheritable(edits.get(0).path(), head, note);
             return new Write.Bulk(
                     edits.get(0),
                     conditions,

@@ -1,5 +1,6 @@
 package io.revtree.internal.bridge;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
@@ -133,6 +134,17 @@ public interface Bridge {
     static boolean fits(Schema schema, String pattern) {
         return PatternBinding.fits(
                 PathPattern.parse(pattern), CORE.compiled(schema).root());
+    }
+
+    /** Returns whether a field of a schema's node takes values from layers. */
+    static boolean isInheritable(Schema schema, FieldDescriptor field) {
+        return CORE.compiled(schema).inheritance().pairs().stream()
+                .anyMatch(pair -> pair.heir().getFullName().equals(field.getFullName()));
+    }
+
+    /** Returns whether nodes of a type can be layers. */
+    static boolean isLayer(Schema schema, Descriptor type) {
+        return CORE.compiled(schema).inheritance().isLayer(type.getFullName());
     }
 
     /** Prepares an {@linkplain ConfigBranch#upgradeSchema upgrade} to another schema than that of the root. */

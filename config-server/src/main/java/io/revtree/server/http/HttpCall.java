@@ -67,6 +67,11 @@ public final class HttpCall {
         return tree().at(parameters.text("at"));
     }
 
+    /** Returns a state with its inherited values if the parameter {@code effective} asks for them. */
+    public TreeState effectiveIfAsked(TreeState own) {
+        return parameters.flag("effective") ? own.effective() : own;
+    }
+
     /** Returns the newest state of the branch that the parameter {@code branch} names. The store is asked once. */
     public TreeHead head() {
         if (head == null) {

@@ -30,7 +30,7 @@ final class TableResource {
         JsonPart body = JsonBody.read(
                 call, Reply.JSON, Map.of("$.paths", Write.EDITS_MAX, "$.columns", COLUMNS_MAX, "$.where", COLUMNS_MAX));
         body.refuseOthers("pattern", "where", "columns", "paths");
-        TreeState state = call.parameters().text("at") == null ? call.head() : call.state();
+        TreeState state = call.effectiveIfAsked(call.parameters().text("at") == null ? call.head() : call.state());
         call.parameters().refuseOthers();
         Search search = new Search(body.required("pattern").text(), JsonEdits.texts(body.member("where")), null);
         state.find(search).close(); // a refusal must come before the answer begins
@@ -55,6 +55,7 @@ final class TableResource {
     private static Supplier<Stream<FoundNode>> listed(TreeState state, JsonPart paths) {
         List<String> present =
                 JsonEdits.texts(paths).stream().distinct().filter(state::exists).toList();
-        return () -> present.stream().map(path -> new FoundNode(path, state.get(path, 0)));
+        state.requireLayers(present::stream, 0);
+return () -> present.stream().map(path -> new FoundNode(path, state.get(path, 0)));
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.server.resource;
 
+import java.util.stream.Stream;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FaultKind;
@@ -37,6 +38,7 @@ final class TreeRead {
     private final boolean reveals;
     private final boolean isBinary;
     private final boolean isNative;
+private final boolean isEffective;
     private final TreeState state;
     private final Unrevealed unrevealed = new Unrevealed();
 
@@ -46,10 +48,11 @@ final class TreeRead {
         this.path = TreeResource.path(call);
         this.reveals = call.parameters().flag("reveal");
         this.isNative = call.parameters().flag("native");
+this.isEffective = call.parameters().flag("effective");
         if (reveals) {
             call.admission().requireMayReveal();
         }
-        this.state = call.state();
+        this.state = call.effectiveIfAsked(call.state());
     }
 
     static Reply reply(HttpCall call) {
@@ -93,7 +96,9 @@ final class TreeRead {
         if (isContainer != place.isContainer()) {
             return content.get(); // which the service refuses, also for an absent node
         }
-        return (isTagged ? tagged(depth, content) : content.get()).with("Vary", BinaryValues.HEADER);
+        // For a reader of a part of the tree, the tag of several effective nodes would need them all in memory.
+        boolean isTooCostly = isEffective && (isContainer || depth != 0) && TreeState.isPartial(state.commit());
+        return (isTagged && !isTooCostly ? tagged(depth, content) : content.get()).with("Vary", BinaryValues.HEADER);
     }
 
     /** Answers with one value of a node, and with the tag of the node's own fields. */
@@ -156,6 +161,9 @@ final class TreeRead {
         Page<String> keys = state.keys(container.toString(), page);
         TreeJson json = call.json();
         NodeReader reader = reader();
+        // The first page answers for the whole list.
+        reader.requireLayers(
+                () -> (page.after() == null ? allKeys(container, page, keys) : keys.items().stream()).map(key -> container.with(key).toString()), depth);
         JsonCodec codec = codec(depth).asFile(false);
         return Reply.object(out -> {
             out.name("items").beginArray();
@@ -178,9 +186,16 @@ final class TreeRead {
                                 + TreeUrl.nextPage(state.commit(), keys.last(), page)
                                 + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth))
                                 + (isNative ? "&native=true" : "")
-                                + (isTagged ? "" : "&etag=false")
+                                + (isEffective ? "&effective=true" : "")
++ (isTagged ? "" : "&etag=false")
                                 + (reveals ? "&reveal=true" : ""));
             }
         });
+    }
+
+    private Stream<String> allKeys(ConfigPath container, PageRequest request, Page<String> first) {
+        return Stream.iterate(first, Objects::nonNull, page -> page.isLast() ? null
+                : state.keys(container.toString(), new PageRequest(page.last(), request.limit(), request.beginning())))
+                .flatMap(page -> page.items().stream());
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.server.schema;
 
+import io.revtree.internal.bridge.Bridge;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -70,6 +71,8 @@ final class PathSchemaResource {
             }
             if (!state.schema().layers().isEmpty()) {
                 out.name("inheritance").value(true);
+out.name("heir").value(state.schema().layers().containsKey(declared.type().getFullName()));
+out.name("layer").value(Bridge.isLayer(state.schema(), declared.type()));
             }
             if (hasReferences) {
                 out.name("references").value(true);

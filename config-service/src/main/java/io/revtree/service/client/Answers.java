@@ -172,8 +172,7 @@ record Answers(ReceivedSchemas schemas) {
                         FieldPath.parse(text(leaf, "field")),
                         text(leaf, "pointer"),
                         Objects.requireNonNull(commits.get(text(leaf, "commit"))),
-                        leaf.has(OriginJson.INEXACT),
-                        null));
+                        leaf.has(OriginJson.INEXACT), textOrNull(leaf, "layer")));
     }
 
     Message node(JsonElement value) {

@@ -35,7 +35,7 @@ record RemoteReveals(RemoteState state, Unrevealed unrevealed) implements NodeRe
         NestedValue sealed = state.get(path, field);
         boolean isUnknownField = sealed.field() == null && sealed.messageType() == null;
         return read(
-                state.read("tree", path).with("field", field),
+                state.values("tree", path).with("field", field),
                 text -> isUnknownField ? sealed : sealed.holding(sealed.read(JsonSource.ofJson(text))));
     }
 

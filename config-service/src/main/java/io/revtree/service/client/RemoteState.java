@@ -65,6 +65,7 @@ class RemoteState implements TreeState {
     final Answers answers;
     private final Commit commit;
     private final Schema schema;
+private final boolean isEffective;
 
     /** The origins that the server has marked so far; at most two for each gap in the history. */
     private final Set<Origin> inexact = ConcurrentHashMap.newKeySet();
@@ -77,14 +78,33 @@ class RemoteState implements TreeState {
         this.answers = answers;
         this.commit = answers.commit(Answers.member(state, "commit"));
         this.schema = answers.schemas().named(state);
+        this.isEffective = false;
+    }
+
+    private RemoteState(RemoteState own) {
+        this.connection = own.connection;
+        this.answers = own.answers;
+        this.commit = own.commit;
+        this.schema = own.schema;
+        this.isEffective = true;
+    }
+
+    @Override
+    public TreeState effective() {
+        return new RemoteState(this);
     }
 
     ApiRequest read(String route, @Nullable String path) {
         return ApiRequest.get("/v1/" + route).with("path", path).with("at", commit.id());
     }
 
+    /** Returns a read whose answer depends on inherited values. */
+    ApiRequest values(String route, String path) {
+        return read(route, path).flag("effective", isEffective);
+    }
+
     ApiRequest content(String path, int depth) {
-        return read("tree", path).with("depth", Math.max(depth, -1));
+        return values("tree", path).with("depth", Math.max(depth, -1));
     }
 
     @Override
@@ -219,14 +239,14 @@ class RemoteState implements TreeState {
                         last == null ? search.after() : last.path(),
                         0,
                         false,
-                        false)),
+                        false, isEffective)),
                 page -> answers.read(NodePage.class, page).items());
     }
 
     @Override
     public TextMatches search(TextSearch search, int limit) {
         return connection
-                .call(new SearchText(search.text(), search.path(), commit.id().toString(), search.after(), limit))
+                .call(new SearchText(search.text(), search.path(), commit.id().toString(), search.after(), limit, isEffective))
                 .matches();
     }
 
@@ -303,13 +323,13 @@ class RemoteState implements TreeState {
     @Override
     public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
         return connection.json(
-                read("blame", path).flag("first_parent", isFirstParent).flag("cleared", hasCleared),
+                values("blame", path).flag("first_parent", isFirstParent).flag("cleared", hasCleared),
                 answer -> origins(answer, "fields", isFirstParent));
     }
 
     @Override
     public List<LeafOrigin> blame(String path, FieldPath field, boolean isFirstParent) {
-        ApiRequest request = read("blame", path).flag("first_parent", isFirstParent);
+        ApiRequest request = values("blame", path).flag("first_parent", isFirstParent);
         return connection.json(
                 request.with("field", field),
                 answer -> Answers.origins(answer, origins(answer, "commits", isFirstParent)));

@@ -144,7 +144,7 @@ public final class ServerClient implements TreeService, AutoCloseable {
                 .with("from", request.from())
                 .with("to", request.to())
                 .with("path", request.path())
-                .flag("merge_base", request.isFromMergeBase());
+                .flag("merge_base", request.isFromMergeBase()).flag("effective", request.isEffective());
     }
 
     @Override

@@ -29,7 +29,8 @@ public final class OriginJson {
             out.name("field").value(origin.field().toString());
             out.name("pointer").value(origin.pointer());
             out.name("commit").value(id);
-            mark(out, origin.isInexact());
+            TreeJson.PLAIN.member(out, "layer", origin.layer());
+mark(out, origin.isInexact());
             out.endObject();
         }
         out.endArray();

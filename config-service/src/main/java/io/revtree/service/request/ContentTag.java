@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param depth the levels of children that the answer showed; -1 for all
  * @param content the hash of the stored bytes, which is all that a conditional write compares
  * @param schema the hash of the schema, which gives the same bytes other names; empty in the tags of releases up to 0.3
+ * @param isEffective whether the answer had inherited values. No write accepts such a tag, whose content can be the id of a commit
  */
-public record ContentTag(int depth, RevisionId content, String schema) {
+public record ContentTag(int depth, RevisionId content, String schema, boolean isEffective) {
 
     private static final String ALL = "all";
+private static final String EFFECTIVE = "effective-";
 
     /** A proxy that compresses a response marks its tag as weak, or adds the name of the coding. */
     private static final Pattern ADDED = Pattern.compile("^(W/)?\"|(--?(gzip|br|deflate|zstd))?\"?$");
@@ -36,7 +38,7 @@ public record ContentTag(int depth, RevisionId content, String schema) {
                 SCHEMAS.computeIfAbsent(
                         schema.root(),
                         root -> SchemaId.of(root.getFullName(), schema.files().toByteArray())
-                                .substring(0, SCHEMA_DIGITS)));
+                                .substring(0, SCHEMA_DIGITS)), false);
     }
 
     /** Returns any entity tag without its quotes, and without what proxies add to it. */
@@ -46,7 +48,8 @@ public record ContentTag(int depth, RevisionId content, String schema) {
 
     /** Returns the tag with this text; null for a text that the service never gives. */
     public static @Nullable ContentTag parse(String text) {
-        String[] parts = text.split("-", 3);
+        boolean isEffective = text.startsWith(EFFECTIVE);
+String[] parts = text.substring(isEffective ? EFFECTIVE.length() : 0).split("-", 3);
         if (parts.length < 2 || (parts.length == 3 && parts[2].length() != SCHEMA_DIGITS)) {
             return null;
         }
@@ -55,7 +58,7 @@ public record ContentTag(int depth, RevisionId content, String schema) {
             return new ContentTag(
                     depth.equals(ALL) ? -1 : Integer.parseUnsignedInt(depth),
                     RevisionId.parse(parts[1]),
-                    parts.length == 3 ? parts[2] : "");
+                    parts.length == 3 ? parts[2] : "", isEffective);
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -64,6 +67,6 @@ public record ContentTag(int depth, RevisionId content, String schema) {
     /** Returns the text of the tag, without quotes. */
     @Override
     public String toString() {
-        return (depth < 0 ? ALL : String.valueOf(depth)) + '-' + content + (schema.isEmpty() ? "" : '-' + schema);
+        return (isEffective ? EFFECTIVE : "") + (depth < 0 ? ALL : String.valueOf(depth)) + '-' + content + (schema.isEmpty() ? "" : '-' + schema);
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.service.root;
 
+import java.util.function.Supplier;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
@@ -28,8 +29,9 @@ final class RevealingReader implements NodeReader {
     private final ConfigSnapshot plain;
     private final ReadFilter filter;
     private final Unrevealed unrevealed;
+    private final boolean isEffective;
 
-    RevealingReader(ConfigRoot root, ConfigSnapshot sealed, ReadFilter filter, Unrevealed unrevealed) {
+    RevealingReader(ConfigRoot root, ConfigSnapshot sealed, ReadFilter filter, Unrevealed unrevealed, boolean isEffective) {
         if (filter.permit().revealable() == Region.NONE) {
             throw filter.permit().refusal("reveal secrets");
         }
@@ -43,6 +45,7 @@ final class RevealingReader implements NodeReader {
         this.plain = sealed.revealed(filter.permit().revealable(), unrevealed::add);
         this.filter = filter;
         this.unrevealed = unrevealed;
+this.isEffective = isEffective;
     }
 
     @Override
@@ -52,7 +55,7 @@ final class RevealingReader implements NodeReader {
         Message node = LazyNode.ifLarge(revealed(spoiled::add), path, depth);
         if (node instanceof LazyNode) {
             // An answer names the spoiled values before its content, so they are found in a pass of their own.
-            int unused = LazyNode.of(plain, path, depth).getSerializedSize();
+            LazyNode.readThrough(plain, path, depth);
             node = LazyNode.of(revealed(again -> {}), path, depth);
         } else {
             spoiled.forEach(unrevealed::add);
@@ -82,7 +85,17 @@ final class RevealingReader implements NodeReader {
     public Stream<Message> list(String container, int depth) {
         require(container, true);
         ConfigPath path = ConfigPath.parse(container);
-        return sealed.keys(container).map(key -> item(path.with(key).toString(), depth));
+        Supplier<Stream<String>> paths = () -> sealed.keys(container).map(key -> path.with(key).toString());
+        requireLayers(paths, depth);
+        return paths.get().map(child -> item(child, depth));
+    }
+
+    @Override
+    public void requireLayers(Supplier<Stream<String>> paths, int depth) {
+        if (isEffective && (filter.hides() || filter.permit().revealable() != Region.ALL)) {
+            ConfigSnapshot unreported = revealed(spoiled -> {});
+            paths.get().forEach(path -> LazyNode.readThrough(unreported, path, depth));
+        }
     }
 
     @Override
@@ -112,7 +125,10 @@ final class RevealingReader implements NodeReader {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("path", sealed.canonicalPath(path).toString());
         details.put(field == null ? "depth" : "field", field == null ? depth : field.toString());
-        details.put("commit", sealed.commit().id().toString());
+        if (isEffective) {
+details.put("effective", true);
+}
+details.put("commit", sealed.commit().id().toString());
         filter.permit().audit().record("reveal", details);
     }
 }

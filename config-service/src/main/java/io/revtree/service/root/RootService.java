@@ -1,5 +1,6 @@
 package io.revtree.service.root;
 
+import java.util.Objects;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -184,8 +185,16 @@ public final class RootService implements TreeService {
     }
 
     private ConfigDiff diff(DiffRequest request, @Nullable Commit mergeBase) {
-        return filter.diff(
+        ConfigDiff own = filter.diff(
                 root.diff(mergeBase == null ? request.from() : mergeBase.id().toString(), orBranch(request.to())));
+        if (!request.isEffective()) {
+            return own;
+        }
+        ConfigDiff effective = Bridge.CORE.effective(own, permit::refusal);
+        if (filter.hides()) { // a hidden layer is refused before the answer begins
+            var unused = effective.changesWithin(Objects.requireNonNullElse(request.path(), "/"), 1);
+        }
+        return effective;
     }
 
     private String orBranch(@Nullable String revision) {

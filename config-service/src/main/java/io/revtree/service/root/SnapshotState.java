@@ -62,8 +62,16 @@ class SnapshotState implements TreeState {
         this.filter = filter;
     }
 
+    /** Creates the state with the inherited values of another. */
+    SnapshotState(SnapshotState own) {
+        this.root = own.root;
+        this.snapshot = Bridge.CORE.effective(own.snapshot, own.filter.permit()::refusal);
+        this.codec = own.codec;
+        this.filter = own.filter;
+    }
+
     /** Returns the snapshot for a read of a place, unless the caller may read nothing there. */
-    private ConfigSnapshot reading(String path) {
+    final ConfigSnapshot reading(String path) {
         filter.require(snapshot, path);
         return snapshot;
     }
@@ -100,22 +108,25 @@ class SnapshotState implements TreeState {
 
     @Override
     public NodeReader revealing(Unrevealed unrevealed) {
-        return new RevealingReader(root, snapshot, filter, unrevealed);
+        return new RevealingReader(root, snapshot, filter, unrevealed, false);
+    }
+
+    @Override
+    public EffectiveState effective() {
+        return new EffectiveState(this);
     }
 
     @Override
     public @Nullable Heritage heritage(String path) {
-        return place(path).isContainer() ? null : Bridge.CORE.heritage(inheriting(path), path);
+        return place(path).isContainer() ? null : Bridge.CORE.heritage(effective().reading(path), path);
     }
 
     @Override
     public @Nullable Heirs heirs(String path) {
-        return place(path).isContainer() ? null : Bridge.CORE.heirs(inheriting(path), path);
+        return place(path).isContainer() ? null : Bridge.CORE.heirs(effective().reading(path), path);
     }
 
-    private ConfigSnapshot inheriting(String path) {
-        return Bridge.CORE.effective(reading(path), filter.permit()::refusal);
-    }
+
 
     @Override
     public ContentTag tag(String path, int depth) {

@@ -37,10 +37,15 @@ final class TextFinder {
         this.sought = Pattern.compile(search.text(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
+    /** Returns the pattern of all searched nodes. */
+    String pattern() {
+        ConfigPath place = snapshot.canonicalPath(search.path());
+        return (place.isRoot() ? "" : place) + "/**";
+    }
+
     /** Searches until it has so many matches, or reaches a bound of {@link TextMatches}. */
     TextMatches part(int limit) {
-        ConfigPath place = snapshot.canonicalPath(search.path());
-        String pattern = (place.isRoot() ? "" : place) + "/**";
+        String pattern = pattern();
         String after = search.after();
         List<TextMatches.Match> matches = new ArrayList<>();
         int searched = 0;

@@ -1,5 +1,9 @@
 package io.revtree.service.value;
 
+import io.revtree.internal.bridge.Bridge;
+import org.jspecify.annotations.Nullable;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
@@ -47,7 +51,7 @@ public final class ValueFilter implements Predicate<Message> {
             } catch (RequestException e) {
                 // The type that has most of the fields was probably meant.
                 long fields = distinct.stream()
-                        .filter(each -> json.field(type, each.split("[.\\[=!<>~]", 2)[0]) != null)
+                        .filter(each -> firstField(each, type, json) != null)
                         .count();
                 if (fields > fieldsMost) {
                     fieldsMost = fields;
@@ -58,6 +62,21 @@ public final class ValueFilter implements Predicate<Message> {
         if (refusal != null && tests.isEmpty()) {
             throw refusal;
         }
+    }
+
+    private static @Nullable FieldDescriptor firstField(String condition, Descriptor type, JsonCodec json) {
+        return json.field(type, condition.split("[.\\[=!<>~]", 2)[0].strip());
+    }
+
+    /** Returns the names of the fields with which conditions or field paths begin, as far as one of some types can inherit them. */
+    public static List<String> inheritableFields(List<String> conditions, List<Descriptor> types, Schema schema) {
+        JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
+        return conditions.stream()
+                .flatMap(each -> types.stream().flatMap(type -> Stream.ofNullable(firstField(each, type, json))))
+                .filter(field -> Bridge.isInheritable(schema, field))
+                .map(FieldDescriptor::getName)
+                .distinct()
+                .toList();
     }
 
     private static List<Predicate<Message>> compile(
