@@ -1,5 +1,7 @@
 package io.revtree.reconciler;
 
+import io.revtree.internal.bridge.Bridge;
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
@@ -154,6 +156,14 @@ class LayerRulesTest extends LayeredNets {
 
         assertThatThrownBy(() -> open(newer).setField("/defaults", "mtu", 1)).hasMessageContaining("inheritance of layered.Host from layered.Defaults: dns");
         assertThat(root.refresh().effective().get(host("bare"), Host.class).getDnsList()).hasSize(2);
+    }
+
+    @Test
+    void aNumberCanNameALayer() {
+        ConfigRoot root = net(schema().inherits(HOST, "vlan"));
+        root.setField(host("bare"), "vlan", 7);
+
+        assertThat(Objects.requireNonNull(Bridge.CORE.heritage(root.head().effective(), host("bare"))).layers()).containsExactly("/vlans/7");
     }
 
     @Test

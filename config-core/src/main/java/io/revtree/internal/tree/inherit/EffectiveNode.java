@@ -88,8 +88,7 @@ public final class EffectiveNode {
         NodeType type = place.type();
         return Canonical.encode(
                 type.shape(),
-                new EncodedFields()
-                        .overlay(type.descriptor(), chain.fields, field -> false)
+                chain.fields.copy()
                         .overlay(type.descriptor(), own, layering.heir(type).merges())
                         .toByteArray());
     }

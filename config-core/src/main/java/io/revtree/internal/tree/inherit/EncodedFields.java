@@ -44,6 +44,12 @@ final class EncodedFields {
         return byNumber.keySet();
     }
 
+    EncodedFields copy() {
+        EncodedFields copy = new EncodedFields();
+        copy.byNumber.putAll(byNumber);
+        return copy;
+    }
+
     /** Returns the occurrences of a field; empty if it is unset. */
     ByteString get(int number) {
         return byNumber.getOrDefault(number, ByteString.EMPTY);

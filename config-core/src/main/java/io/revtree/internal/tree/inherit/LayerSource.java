@@ -1,5 +1,9 @@
 package io.revtree.internal.tree.inherit;
 
+import io.revtree.internal.proto.wire.WireCursor;
+import java.util.ArrayList;
+import io.revtree.internal.proto.schema.NodeType;
+import java.nio.charset.StandardCharsets;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.internal.tree.walk.ContainerPath;
 import io.revtree.internal.tree.walk.LazyPath;
@@ -37,16 +41,26 @@ sealed interface LayerSource {
     record Referred(FieldDescriptor field, ContainerPath container) implements LayerSource {
         @Override
         public void layers(LazyPath heir, EncodedFields own, Consumer<LazyPath> out) {
-            Object value = heir.type()
-                    .parse(own.get(field.getNumber()).toByteArray())
-                    .getAllFields()
-                    .getOrDefault(field, List.of());
-            for (Object key : value instanceof List<?> keys ? keys : List.of(value)) {
-                LazyPath layer = container.target(heir, MarkedFields.text(field, key));
+            for (String key : keys(heir.type(), own.get(field.getNumber()).toByteArray())) {
+                LazyPath layer = container.target(heir, key);
                 if (layer != null) {
                     out.accept(layer);
                 }
             }
+        }
+
+        /** Parsing a message for a few strings would take a fifth of a search. */
+        private List<String> keys(NodeType type, byte[] encoded) {
+            List<String> keys = new ArrayList<>();
+            if (field.getType() == FieldDescriptor.Type.STRING) {
+                for (WireCursor each = new WireCursor(encoded, 0, encoded.length); each.next(); ) {
+                    keys.add(new String(encoded, each.from(), each.end() - each.from(), StandardCharsets.UTF_8));
+                }
+            } else {
+                Object value = type.parse(encoded).getAllFields().getOrDefault(field, List.of());
+                (value instanceof List<?> all ? all : List.of(value)).forEach(key -> keys.add(MarkedFields.text(field, key)));
+            }
+            return keys;
         }
     }
 }

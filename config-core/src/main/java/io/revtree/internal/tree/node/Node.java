@@ -1,5 +1,6 @@
 package io.revtree.internal.tree.node;
 
+import java.nio.ByteBuffer;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.revtree.internal.proto.schema.ChildField;
@@ -138,6 +139,23 @@ public final class Node implements LeafValue<Node> {
     /** Returns whether both nodes have equal own fields. */
     public boolean ownEquals(Node other) {
         return Arrays.equals(bytes, ownFrom, ownTo, other.bytes, other.ownFrom, other.ownTo);
+    }
+
+    /** Returns whether both nodes have the same bytes in one of their own fields, without parsing the others. */
+    public boolean fieldEquals(Node other, int number) {
+        return field(number).equals(other.field(number));
+    }
+
+    private ByteBuffer field(int number) {
+        int from = ownTo;
+        int to = ownTo;
+        for (WireCursor field = new WireCursor(bytes, ownFrom, ownTo); field.next(); ) {
+            if (field.number() == number) {
+                from = Math.min(from, field.start());
+                to = field.position();
+            }
+        }
+        return ByteBuffer.wrap(bytes, from, to - from);
     }
 
     public boolean ownEquals(byte[] own) {

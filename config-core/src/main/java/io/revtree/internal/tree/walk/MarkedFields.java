@@ -119,7 +119,7 @@ public final class MarkedFields {
             return true;
         }
         for (FieldDescriptor field : searched(after.type().descriptor())) {
-            if (!isEqual(before.message(), after.message(), field)) {
+            if (!before.fieldEquals(after, field.getNumber())) {
                 return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                         && in(before).equals(in(after));
             }
@@ -127,10 +127,7 @@ public final class MarkedFields {
         return true;
     }
 
-    private static boolean isEqual(Message one, Message other, FieldDescriptor field) {
-        return one.getField(field).equals(other.getField(field))
-                && (!field.hasPresence() || one.hasField(field) == other.hasField(field));
-    }
+
 
     private void addAll(Message message, FieldPath path, int anyDepth, List<Value> values) {
         Descriptor type = message.getDescriptorForType();
