@@ -279,6 +279,14 @@ public final class ReconcileCommand extends ServiceCommand {
             throw usage(
                     "--refs finds nothing in a tree without rules; revtree schema --rules --refers-to declares a reference");
         }
+        List<String> layers = schema.layers().entrySet().stream()
+                .flatMap(heir -> heir.getValue().stream().map(name -> heir.getKey() + "." + name))
+                .filter(schema.references()::containsKey)
+                .toList();
+        if (readsReferences && !layers.isEmpty()) {
+            note("--refs also reads the layers in " + String.join(", ", layers)
+                    + ", so each change of one calls all its heirs; targets have their inherited values without it");
+        }
     }
 
     private OpenTree open(StoreAddress store, @Nullable Keyring keyring, ConfigObserver observer) {
