@@ -61,6 +61,7 @@ class ShellParityTest {
             "large",
             "rules",
             "secrets",
+            "effective",
             "reconcilers",
             "folders",
             "proposing",
@@ -169,6 +170,13 @@ class ShellParityTest {
                         .replace("double weight = 12;", ""));
         caller = "ada";
         run("upgrading");
+    }
+
+    @Test
+    void bothShellsReadEffectiveValuesAlike() throws IOException {
+        stage = STAGES.nextWithHeirs();
+        caller = "ada";
+        run("effective");
     }
 
     @Test

@@ -93,17 +93,26 @@ final class Stage implements AutoCloseable {
 
     /** Returns the tree of {@code vault.proto} and {@code vault.yaml}, whose secrets all begin with hunter. */
     static Stage withSecrets(Path folder) {
+        return sealed(folder, "vault");
+    }
+
+    /** Returns the tree of {@code heirs.proto} and {@code heirs.yaml}, whose last host alone has a group. */
+    static Stage withHeirs(Path folder) {
+        return sealed(folder, "heirs");
+    }
+
+    private static Stage sealed(Path folder, String name) {
         Stage stage = new Stage(folder, UnaryOperator.identity());
-        stage.keyFile = Keyring.generate(folder.resolve("tree.key")).file();
+        stage.keyFile = Keyring.generate(folder.resolve(name + ".key")).file();
         stage.administer(
                 "init",
                 "--schema",
-                stage.file("vault.proto", resource("vault.proto")),
+                stage.file(name + ".proto", resource(name + ".proto")),
                 "--root",
-                "vault.Root",
+                name + ".Root",
                 "--seal-with",
                 stage.keyFile.toString());
-        stage.administer("import", stage.file("vault.yaml", resource("vault.yaml")), "-m", "start");
+        stage.administer("import", stage.file(name + ".yaml", resource(name + ".yaml")), "-m", "start");
         return stage;
     }
 
@@ -234,6 +243,12 @@ final class Stage implements AutoCloseable {
     /** Opens the tree as a program does. */
     ConfigRoot open() {
         return ConfigRoot.load(store);
+    }
+
+    ConfigRoot openWithKey() {
+        return ConfigRoot.builder(store)
+                .keyring(Keyring.read(Objects.requireNonNull(keyFile)))
+                .load();
     }
 
     /** Returns the branches and tags as the store has them. */

@@ -25,6 +25,7 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     private @Nullable Stage sample;
     private @Nullable Stage ruled;
     private @Nullable Stage sealed;
+    private @Nullable Stage inheriting;
 
     /**
      * Returns a new copy of the sample tree, until the end of the test.
@@ -49,6 +50,14 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
             sealed = Stage.withSecrets(Objects.requireNonNull(folder));
         }
         return untilEndOfTest(sealed.copy(UnaryOperator.identity()));
+    }
+
+    /** Returns a new copy of the tree {@link Stage#withHeirs with heirs}, until the end of the test. */
+    Stage nextWithHeirs() {
+        if (inheriting == null) {
+            inheriting = Stage.withHeirs(Objects.requireNonNull(folder));
+        }
+        return untilEndOfTest(inheriting.copy(UnaryOperator.identity()));
     }
 
     /** Returns a copy of another tree, until the end of the test. */
@@ -78,10 +87,11 @@ final class Stages implements BeforeAllCallback, AfterEachCallback, AfterAllCall
     @Override
     public void afterAll(ExtensionContext context) throws IOException {
         Objects.requireNonNull(sample).close();
-        Stream.of(ruled, sealed).filter(Objects::nonNull).forEach(Stage::close);
+        Stream.of(ruled, sealed, inheriting).filter(Objects::nonNull).forEach(Stage::close);
         // Classes with a common base share this extension.
         ruled = null;
         sealed = null;
+        inheriting = null;
         try (Stream<Path> files = Files.walk(Objects.requireNonNull(folder))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -50,6 +50,7 @@ class OperationTableTest {
             GET /v1/state             none: it starts the command line; Show has the commit, and GetSchema the schema
             GET /v1/exists            none: Get fails with NOT_FOUND
             GET /v1/keys              none: List has the keys with their nodes
+            GET /v1/inheritance       none: gRPC reads own values alone
             GET /v1/violations        Check
             GET /v1/references        ListReferences
             GET /v1/schema            GetSchema

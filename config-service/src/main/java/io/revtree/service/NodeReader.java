@@ -1,11 +1,11 @@
 package io.revtree.service;
 
-import java.util.function.Supplier;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.NodeNotFoundException;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The content of one commit, with sealed or with plain secrets. A depth is a number of levels of children, or -1 for all. */

@@ -1,7 +1,5 @@
 package io.revtree.cli.read;
 
-import picocli.CommandLine.Mixin;
-import java.util.Objects;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
@@ -17,10 +15,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Each line has a field path, then the columns of log, separated by tabs. A list, map, Struct or Any is one line"
                     + " as far as one commit has set all of it.",
             "With --effective, the path of the node that gives the value follows the field path.",
-"A value that may be from a pruned commit has no author, and the next kept commit."
+            "A value that may be from a pruned commit has no author, and the next kept commit."
         },
         footer = {"", "Examples:", "  revtree blame /devices/olt-01", "  revtree blame /listeners/web 'routes[2]'"})
 public final class BlameCommand extends ReadCommand {
@@ -58,10 +58,12 @@ public final class BlameCommand extends ReadCommand {
 
         /** Returns the paths of the nodes that give the leaves of an heir. */
         String nodes(String heir) {
-            return leaves.isEmpty() ? heir : leaves.stream()
-                    .map(leaf -> Objects.requireNonNullElse(leaf.layer(), heir))
-                    .distinct()
-                    .collect(Collectors.joining(" "));
+            return leaves.isEmpty()
+                    ? heir
+                    : leaves.stream()
+                            .map(leaf -> Objects.requireNonNullElse(leaf.layer(), heir))
+                            .distinct()
+                            .collect(Collectors.joining(" "));
         }
     }
 
@@ -78,9 +80,9 @@ public final class BlameCommand extends ReadCommand {
             state.blame(path, FieldPath.parse(field), false)
                     .forEach(leaf -> lines.put(leaf.field().toString(), new Origin(leaf.commit(), List.of(leaf))));
             if (lines.isEmpty()) {
-if (!effective.isGiven()) {
-EffectiveOption.noteUnset(own, path, field, this::note);
-}
+                if (!effective.isGiven()) {
+                    EffectiveOption.noteUnset(own, path, field, this::note);
+                }
                 throw new CommandFault(
                         path + " " + field + ": is unset; log " + path + " lists the commits that may have cleared it");
             }
@@ -88,7 +90,10 @@ EffectiveOption.noteUnset(own, path, field, this::note);
         Style style = out.style();
         int width = lines.keySet().stream().mapToInt(String::length).max().orElse(0);
         String heir = effective.isGiven() ? state.place(path).path().toString() : path;
-        int nodesWidth = lines.values().stream().mapToInt(origin -> origin.nodes(heir).length()).max().orElse(0);
+        int nodesWidth = lines.values().stream()
+                .mapToInt(origin -> origin.nodes(heir).length())
+                .max()
+                .orElse(0);
         lines.forEach((value, origin) -> out.line(style.place(style.column(value, width)) + "\t"
                 + (effective.isGiven() ? style.column(origin.nodes(heir), nodesWidth) + "\t" : "")
                 + (state.isInexact(origin.commit(), false)
@@ -110,7 +115,7 @@ EffectiveOption.noteUnset(own, path, field, this::note);
             List<LeafOrigin> leaves =
                     all.stream().filter(leaf -> leaf.field().startsWith(place)).toList();
             if (isWhole || haveOneOrigin(leaves)) {
-lines.put(name, new Origin(commit, leaves));
+                lines.put(name, new Origin(commit, leaves));
             } else {
                 addParts(leaves, place.steps().size(), lines);
             }
@@ -135,6 +140,7 @@ lines.put(name, new Origin(commit, leaves));
     private static boolean haveOneOrigin(List<LeafOrigin> leaves) {
         return leaves.stream()
                 .allMatch(
-                        leaf -> leaf.commit().id().equals(leaves.get(0).commit().id()) && Objects.equals(leaf.layer(), leaves.get(0).layer()));
+                        leaf -> leaf.commit().id().equals(leaves.get(0).commit().id())
+                                && Objects.equals(leaf.layer(), leaves.get(0).layer()));
     }
 }

@@ -36,9 +36,9 @@ public final class CheckCommand extends ReadCommand {
             return;
         }
         if (!state.schema().hasRules()) {
-note("this tree has no rules, so only its inheritance is checked");
-}
-ViolationLines lines = new ViolationLines(out);
+            note("this tree has no rules, so only its inheritance is checked");
+        }
+        ViolationLines lines = new ViolationLines(out);
         state.checkRules(violation -> {
             count++;
             if (isJson) {

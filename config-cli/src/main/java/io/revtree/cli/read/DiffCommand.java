@@ -123,7 +123,8 @@ public final class DiffCommand extends ServiceCommand {
                 orBranch(from.substring(0, dots), tree),
                 orBranch(from.substring(dots + RANGE.length()), tree),
                 below,
-                true, effective.isGiven());
+                true,
+                effective.isGiven());
     }
 
     /** Returns whether the dots are part of the name of a branch or a tag. */

@@ -1,15 +1,16 @@
 package io.revtree.cli.read;
 
-import io.revtree.Schema;
-import io.revtree.service.TreeState;
 import io.revtree.InvalidPathException;
-import io.revtree.service.value.NodeValues;
+import io.revtree.Schema;
 import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.service.TreeState;
+import io.revtree.service.text.Text;
+import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.ValueFilter;
-import picocli.CommandLine.Option;
 import java.util.List;
 import java.util.function.Consumer;
-import io.revtree.service.text.Text;
+import picocli.CommandLine.Option;
+
 /** The option {@code --effective}, and the notes for users who may have forgotten it. */
 public final class EffectiveOption {
 
@@ -32,7 +33,9 @@ public final class EffectiveOption {
         }
         List<String> fields = ValueFilter.inheritableFields(conditions, schema.typesOf(pattern), schema);
         if (!fields.isEmpty()) {
-            note.accept(String.join(", ", fields) + " can be inherited, and only own values count here; find --effective searches inherited ones too");
+            note.accept(
+                    String.join(", ", fields)
+                            + " can be inherited, and only own values count here; find --effective searches inherited ones too");
         }
     }
 
@@ -40,14 +43,17 @@ public final class EffectiveOption {
     static void noteUnset(TreeState own, String path, String field, Consumer<String> note) {
         Schema schema = own.schema();
         if (schema.layers().isEmpty()
-                || ValueFilter.inheritableFields(List.of(field), List.of(own.place(path).type()), schema).isEmpty()
+                || ValueFilter.inheritableFields(
+                                List.of(field), List.of(own.place(path).type()), schema)
+                        .isEmpty()
                 || isSet(own, path, field)) {
             return;
         }
         // A look at a hidden layer would stand in the server's audit log as a refusal.
         boolean mayBeHidden = TreeState.isPartial(own.commit());
         if (mayBeHidden || isSet(own.effective(), path, field)) {
-            note.accept(Text.plain(field) + (mayBeHidden ? " can be" : " is") + " inherited, and only own values count here; add --effective");
+            note.accept(Text.plain(field) + (mayBeHidden ? " can be" : " is")
+                    + " inherited, and only own values count here; add --effective");
         }
     }
 

@@ -102,9 +102,10 @@ public final class ExportCommand extends RevealingCommand {
                     "a folder is for plan and apply, and has no native form; leave out --native, or export one node without --dir");
         }
         if (isEffective()) {
-throw usage("a folder holds own values, and apply would copy inherited ones into each node; leave out --effective or --dir");
-}
-if (path != null) {
+            throw usage(
+                    "a folder holds own values, and apply would copy inherited ones into each node; leave out --effective or --dir");
+        }
+        if (path != null) {
             throw usage("a folder has patterns instead of a PATH; give each with --split, in quotes if it has a *");
         }
         FolderExport.Result result;

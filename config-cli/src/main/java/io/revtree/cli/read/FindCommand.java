@@ -1,9 +1,7 @@
 package io.revtree.cli.read;
 
-import io.revtree.cli.command.StoreAddress;
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.revtree.FoundNode;
+import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.terminal.Output;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -15,7 +13,9 @@ import io.revtree.service.request.TextSearch;
 import io.revtree.service.table.TableExport;
 import io.revtree.service.text.Text;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -106,9 +106,9 @@ public final class FindCommand extends RevealingCommand {
         }
         Search search = new Search(pattern, arguments, null);
         if (!isEffective()) {
-EffectiveOption.noteConditions(state.schema(), pattern, arguments, this::note);
-}
-UnaryOperator<FoundNode> shown = reveals() ? revealed(state, content, search) : UnaryOperator.identity();
+            EffectiveOption.noteConditions(state.schema(), pattern, arguments, this::note);
+        }
+        UnaryOperator<FoundNode> shown = reveals() ? revealed(state, content, search) : UnaryOperator.identity();
         if (isTable) {
             TableExport table = new TableExport(state, pattern, columns, isNative(), () -> state.find(search));
             table.write(

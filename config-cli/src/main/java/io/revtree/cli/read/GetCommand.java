@@ -75,9 +75,9 @@ public final class GetCommand extends RevealingCommand {
                 throw usage("--field names one of the node's own values; leave out --depth and --deep");
             }
             if (!isEffective()) {
-EffectiveOption.noteUnset(state, path, field, this::note);
-}
-NestedValue value = content.get(path, NodeValues.path(field));
+                EffectiveOption.noteUnset(state, path, field, this::note);
+            }
+            NestedValue value = content.get(path, NodeValues.path(field));
             JsonCodec codec = codec(tree, -1).asFile(false);
             out.line(
                     given == Format.YAML

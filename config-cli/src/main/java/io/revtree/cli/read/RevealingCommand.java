@@ -38,10 +38,10 @@ abstract class RevealingCommand extends ReadCommand {
     private EffectiveOption effective = new EffectiveOption();
 
     final boolean isEffective() {
-return effective.isGiven();
-}
+        return effective.isGiven();
+    }
 
-final boolean reveals() {
+    final boolean reveals() {
         return reveals;
     }
 
@@ -64,7 +64,7 @@ final boolean reveals() {
 
     @Override
     final void read(TreeConnection tree, TreeState own, Output out) {
-TreeState state = effective.of(own);
+        TreeState state = effective.of(own);
         if (!reveals) {
             AtomicBoolean isUnusable = new AtomicBoolean();
             print(

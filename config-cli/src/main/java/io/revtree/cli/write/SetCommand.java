@@ -69,7 +69,7 @@ public final class SetCommand extends FieldsCommand {
             return new FoundNode(head.place(path).path().toString(), head.get(path, 0));
         }
         where.noteInheritable(path, head, this::note);
-try (Stream<FoundNode> nodes = head.find(new Search(path, where.conditions(), null))) {
+        try (Stream<FoundNode> nodes = head.find(new Search(path, where.conditions(), null))) {
             return nodes.findFirst().orElseThrow(() -> Write.Bulk.noMatch(path, TreeState.isPartial(head.commit())));
         }
     }

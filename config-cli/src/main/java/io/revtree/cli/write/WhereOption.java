@@ -1,8 +1,7 @@
 package io.revtree.cli.write;
 
-import java.util.function.Consumer;
-import io.revtree.cli.read.EffectiveOption;
 import io.revtree.InvalidPathException;
+import io.revtree.cli.read.EffectiveOption;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
@@ -12,6 +11,7 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.text.Text;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The option {@code --where}, with which the path of an edit is a pattern. */
@@ -29,7 +29,7 @@ final class WhereOption {
 
     private boolean isNoted;
 
-List<String> conditions() {
+    List<String> conditions() {
         return conditions;
     }
 
@@ -47,8 +47,8 @@ List<String> conditions() {
 
     /** Returns the write of edits, or with the option that of one edit of many nodes. */
     Write write(List<Edit> edits, TreeState head, Terminal terminal, Consumer<String> note) {
-if (isGiven()) {
-noteInheritable(edits.get(0).path(), head, note);
+        if (isGiven()) {
+            noteInheritable(edits.get(0).path(), head, note);
             return new Write.Bulk(
                     edits.get(0),
                     conditions,

@@ -104,7 +104,8 @@ public final class HistoryResource {
                 parameters.required("from"),
                 parameters.text("to"),
                 parameters.text("path"),
-                parameters.flag("merge_base"), parameters.flag("effective"));
+                parameters.flag("merge_base"),
+                parameters.flag("effective"));
         boolean isJsonPatch = parameters.flag("json_patch");
         int limit =
                 isJsonPatch ? Integer.MAX_VALUE : parameters.number("limit", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
@@ -124,7 +125,7 @@ public final class HistoryResource {
 
     /** Answers for each field of the node at {@code path} with the commit that set it. */
     public static Reply blame(HttpCall call) {
-TreeState state = call.effectiveIfAsked(call.state());
+        TreeState state = call.effectiveIfAsked(call.state());
         String path = call.parameters().required("path");
         boolean isFirstParent = call.parameters().flag("first_parent");
         boolean hasCleared = call.parameters().flag("cleared");

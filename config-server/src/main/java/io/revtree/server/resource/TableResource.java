@@ -56,6 +56,6 @@ final class TableResource {
         List<String> present =
                 JsonEdits.texts(paths).stream().distinct().filter(state::exists).toList();
         state.requireLayers(present::stream, 0);
-return () -> present.stream().map(path -> new FoundNode(path, state.get(path, 0)));
+        return () -> present.stream().map(path -> new FoundNode(path, state.get(path, 0)));
     }
 }

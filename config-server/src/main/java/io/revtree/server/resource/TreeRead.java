@@ -1,6 +1,5 @@
 package io.revtree.server.resource;
 
-import java.util.stream.Stream;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FaultKind;
@@ -29,6 +28,7 @@ import io.revtree.service.json.UnrevealedJson;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One read of a node, a value in it or a page of a container: {@code GET /v1/tree/PATH}. Used by one thread. */
 final class TreeRead {
@@ -38,7 +38,7 @@ final class TreeRead {
     private final boolean reveals;
     private final boolean isBinary;
     private final boolean isNative;
-private final boolean isEffective;
+    private final boolean isEffective;
     private final TreeState state;
     private final Unrevealed unrevealed = new Unrevealed();
 
@@ -48,7 +48,7 @@ private final boolean isEffective;
         this.path = TreeResource.path(call);
         this.reveals = call.parameters().flag("reveal");
         this.isNative = call.parameters().flag("native");
-this.isEffective = call.parameters().flag("effective");
+        this.isEffective = call.parameters().flag("effective");
         if (reveals) {
             call.admission().requireMayReveal();
         }
@@ -163,7 +163,9 @@ this.isEffective = call.parameters().flag("effective");
         NodeReader reader = reader();
         // The first page answers for the whole list.
         reader.requireLayers(
-                () -> (page.after() == null ? allKeys(container, page, keys) : keys.items().stream()).map(key -> container.with(key).toString()), depth);
+                () -> (page.after() == null ? allKeys(container, page, keys) : keys.items().stream())
+                        .map(key -> container.with(key).toString()),
+                depth);
         JsonCodec codec = codec(depth).asFile(false);
         return Reply.object(out -> {
             out.name("items").beginArray();
@@ -187,15 +189,21 @@ this.isEffective = call.parameters().flag("effective");
                                 + (depth == 0 ? "" : "&depth=" + (depth < 0 ? "all" : depth))
                                 + (isNative ? "&native=true" : "")
                                 + (isEffective ? "&effective=true" : "")
-+ (isTagged ? "" : "&etag=false")
+                                + (isTagged ? "" : "&etag=false")
                                 + (reveals ? "&reveal=true" : ""));
             }
         });
     }
 
     private Stream<String> allKeys(ConfigPath container, PageRequest request, Page<String> first) {
-        return Stream.iterate(first, Objects::nonNull, page -> page.isLast() ? null
-                : state.keys(container.toString(), new PageRequest(page.last(), request.limit(), request.beginning())))
+        return Stream.iterate(
+                        first,
+                        Objects::nonNull,
+                        page -> page.isLast()
+                                ? null
+                                : state.keys(
+                                        container.toString(),
+                                        new PageRequest(page.last(), request.limit(), request.beginning())))
                 .flatMap(page -> page.items().stream());
     }
 }

@@ -1,6 +1,5 @@
 package io.revtree.server.schema;
 
-import io.revtree.internal.bridge.Bridge;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -8,6 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.options.Access;
 import io.revtree.server.http.HttpCall;
@@ -71,8 +71,11 @@ final class PathSchemaResource {
             }
             if (!state.schema().layers().isEmpty()) {
                 out.name("inheritance").value(true);
-out.name("heir").value(state.schema().layers().containsKey(declared.type().getFullName()));
-out.name("layer").value(Bridge.isLayer(state.schema(), declared.type()));
+                out.name("heir")
+                        .value(state.schema()
+                                .layers()
+                                .containsKey(declared.type().getFullName()));
+                out.name("layer").value(Bridge.isLayer(state.schema(), declared.type()));
             }
             if (hasReferences) {
                 out.name("references").value(true);

@@ -172,7 +172,8 @@ record Answers(ReceivedSchemas schemas) {
                         FieldPath.parse(text(leaf, "field")),
                         text(leaf, "pointer"),
                         Objects.requireNonNull(commits.get(text(leaf, "commit"))),
-                        leaf.has(OriginJson.INEXACT), textOrNull(leaf, "layer")));
+                        leaf.has(OriginJson.INEXACT),
+                        textOrNull(leaf, "layer")));
     }
 
     Message node(JsonElement value) {

@@ -1,7 +1,5 @@
 package io.revtree.service.client;
 
-import io.revtree.internal.bridge.Heirs;
-import io.revtree.internal.bridge.Heritage;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
@@ -17,6 +15,8 @@ import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.Violations;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.NodeReader;
@@ -65,7 +65,7 @@ class RemoteState implements TreeState {
     final Answers answers;
     private final Commit commit;
     private final Schema schema;
-private final boolean isEffective;
+    private final boolean isEffective;
 
     /** The origins that the server has marked so far; at most two for each gap in the history. */
     private final Set<Origin> inexact = ConcurrentHashMap.newKeySet();
@@ -239,14 +239,16 @@ private final boolean isEffective;
                         last == null ? search.after() : last.path(),
                         0,
                         false,
-                        false, isEffective)),
+                        false,
+                        isEffective)),
                 page -> answers.read(NodePage.class, page).items());
     }
 
     @Override
     public TextMatches search(TextSearch search, int limit) {
         return connection
-                .call(new SearchText(search.text(), search.path(), commit.id().toString(), search.after(), limit, isEffective))
+                .call(new SearchText(
+                        search.text(), search.path(), commit.id().toString(), search.after(), limit, isEffective))
                 .matches();
     }
 

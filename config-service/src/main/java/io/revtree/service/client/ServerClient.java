@@ -144,7 +144,8 @@ public final class ServerClient implements TreeService, AutoCloseable {
                 .with("from", request.from())
                 .with("to", request.to())
                 .with("path", request.path())
-                .flag("merge_base", request.isFromMergeBase()).flag("effective", request.isEffective());
+                .flag("merge_base", request.isFromMergeBase())
+                .flag("effective", request.isEffective());
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class OriginJson {
             out.name("pointer").value(origin.pointer());
             out.name("commit").value(id);
             TreeJson.PLAIN.member(out, "layer", origin.layer());
-mark(out, origin.isInexact());
+            mark(out, origin.isInexact());
             out.endObject();
         }
         out.endArray();

@@ -51,7 +51,8 @@ public interface TreeOperations {
             @Nullable String after,
             @Bind(PAGE_LIMIT) int limit,
             @Bind(NO_PROTO) boolean dryRun,
-            @Bind(value = NO_PROTO, name = "native") boolean isNative, @Bind(NO_PROTO) boolean isEffective)
+            @Bind(value = NO_PROTO, name = "native") boolean isNative,
+            @Bind(NO_PROTO) boolean isEffective)
             implements Operation<NodePage> {
         @Override
         public NodePage run(Context call) {
@@ -94,11 +95,14 @@ public interface TreeOperations {
             @Bind(otherwise = "/") String path,
             @Nullable String at,
             @Nullable String after,
-            @Bind(PAGE_LIMIT) int limit, @Bind(NO_PROTO) boolean isEffective) implements Operation<MatchPage> {
+            @Bind(PAGE_LIMIT) int limit,
+            @Bind(NO_PROTO) boolean isEffective)
+            implements Operation<MatchPage> {
         @Override
         public MatchPage run(Context call) {
             TreeState state = call.tree().at(at);
-            TextMatches part = (isEffective ? state.effective() : state).search(new TextSearch(text, path, after), limit);
+            TextMatches part =
+                    (isEffective ? state.effective() : state).search(new TextSearch(text, path, after), limit);
             CommitId read = state.commit().id();
             return new MatchPage(part, read, part.after() == null ? null : new NextPage(read, part.after()));
         }

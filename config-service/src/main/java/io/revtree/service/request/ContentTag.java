@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record ContentTag(int depth, RevisionId content, String schema, boolean isEffective) {
 
     private static final String ALL = "all";
-private static final String EFFECTIVE = "effective-";
+    private static final String EFFECTIVE = "effective-";
 
     /** A proxy that compresses a response marks its tag as weak, or adds the name of the coding. */
     private static final Pattern ADDED = Pattern.compile("^(W/)?\"|(--?(gzip|br|deflate|zstd))?\"?$");
@@ -38,7 +38,8 @@ private static final String EFFECTIVE = "effective-";
                 SCHEMAS.computeIfAbsent(
                         schema.root(),
                         root -> SchemaId.of(root.getFullName(), schema.files().toByteArray())
-                                .substring(0, SCHEMA_DIGITS)), false);
+                                .substring(0, SCHEMA_DIGITS)),
+                false);
     }
 
     /** Returns any entity tag without its quotes, and without what proxies add to it. */
@@ -49,7 +50,7 @@ private static final String EFFECTIVE = "effective-";
     /** Returns the tag with this text; null for a text that the service never gives. */
     public static @Nullable ContentTag parse(String text) {
         boolean isEffective = text.startsWith(EFFECTIVE);
-String[] parts = text.substring(isEffective ? EFFECTIVE.length() : 0).split("-", 3);
+        String[] parts = text.substring(isEffective ? EFFECTIVE.length() : 0).split("-", 3);
         if (parts.length < 2 || (parts.length == 3 && parts[2].length() != SCHEMA_DIGITS)) {
             return null;
         }
@@ -58,7 +59,8 @@ String[] parts = text.substring(isEffective ? EFFECTIVE.length() : 0).split("-",
             return new ContentTag(
                     depth.equals(ALL) ? -1 : Integer.parseUnsignedInt(depth),
                     RevisionId.parse(parts[1]),
-                    parts.length == 3 ? parts[2] : "", isEffective);
+                    parts.length == 3 ? parts[2] : "",
+                    isEffective);
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -67,6 +69,10 @@ String[] parts = text.substring(isEffective ? EFFECTIVE.length() : 0).split("-",
     /** Returns the text of the tag, without quotes. */
     @Override
     public String toString() {
-        return (isEffective ? EFFECTIVE : "") + (depth < 0 ? ALL : String.valueOf(depth)) + '-' + content + (schema.isEmpty() ? "" : '-' + schema);
+        return (isEffective ? EFFECTIVE : "")
+                + (depth < 0 ? ALL : String.valueOf(depth))
+                + '-'
+                + content
+                + (schema.isEmpty() ? "" : '-' + schema);
     }
 }

@@ -1,22 +1,23 @@
 package io.revtree.service.root;
 
-import io.revtree.service.request.ContentTag;
-import io.revtree.ConfigPath;
-import io.revtree.service.request.RequestException;
-import io.revtree.service.NodeReader;
-import io.revtree.service.TreeState;
-import org.jspecify.annotations.Nullable;
-import io.revtree.service.request.Search;
-import io.revtree.service.TextMatches;
-import java.util.function.Supplier;
-import io.revtree.Commit;
-import io.revtree.RevisionId;
-import io.revtree.service.Unrevealed;
-import java.util.stream.Stream;
 import com.google.protobuf.Message;
-import java.util.SortedMap;
-import io.revtree.service.request.TextSearch;
+import io.revtree.Commit;
+import io.revtree.ConfigPath;
 import io.revtree.FoundNode;
+import io.revtree.RevisionId;
+import io.revtree.service.NodeReader;
+import io.revtree.service.TextMatches;
+import io.revtree.service.TreeState;
+import io.revtree.service.Unrevealed;
+import io.revtree.service.request.ContentTag;
+import io.revtree.service.request.RequestException;
+import io.revtree.service.request.Search;
+import io.revtree.service.request.TextSearch;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The reads of one snapshot with inherited values. Core refuses a node with a hidden layer only when it is read, so for a caller with
  * limited rights, each lazy answer is read once in advance. Thread-safe.
@@ -100,7 +101,8 @@ final class EffectiveState extends SnapshotState {
     @Override
     public SortedMap<String, Commit> blame(String path, boolean isFirstParent, boolean hasCleared) {
         if (hasCleared) {
-            throw RequestException.malformed("cleared parts are known for own values alone; leave out cleared or effective");
+            throw RequestException.malformed(
+                    "cleared parts are known for own values alone; leave out cleared or effective");
         }
         return super.blame(path, isFirstParent, false);
     }

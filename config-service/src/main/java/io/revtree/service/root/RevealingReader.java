@@ -1,6 +1,5 @@
 package io.revtree.service.root;
 
-import java.util.function.Supplier;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,8 @@ final class RevealingReader implements NodeReader {
     private final Unrevealed unrevealed;
     private final boolean isEffective;
 
-    RevealingReader(ConfigRoot root, ConfigSnapshot sealed, ReadFilter filter, Unrevealed unrevealed, boolean isEffective) {
+    RevealingReader(
+            ConfigRoot root, ConfigSnapshot sealed, ReadFilter filter, Unrevealed unrevealed, boolean isEffective) {
         if (filter.permit().revealable() == Region.NONE) {
             throw filter.permit().refusal("reveal secrets");
         }
@@ -45,7 +46,7 @@ final class RevealingReader implements NodeReader {
         this.plain = sealed.revealed(filter.permit().revealable(), unrevealed::add);
         this.filter = filter;
         this.unrevealed = unrevealed;
-this.isEffective = isEffective;
+        this.isEffective = isEffective;
     }
 
     @Override
@@ -85,7 +86,8 @@ this.isEffective = isEffective;
     public Stream<Message> list(String container, int depth) {
         require(container, true);
         ConfigPath path = ConfigPath.parse(container);
-        Supplier<Stream<String>> paths = () -> sealed.keys(container).map(key -> path.with(key).toString());
+        Supplier<Stream<String>> paths =
+                () -> sealed.keys(container).map(key -> path.with(key).toString());
         requireLayers(paths, depth);
         return paths.get().map(child -> item(child, depth));
     }
@@ -126,9 +128,9 @@ this.isEffective = isEffective;
         details.put("path", sealed.canonicalPath(path).toString());
         details.put(field == null ? "depth" : "field", field == null ? depth : field.toString());
         if (isEffective) {
-details.put("effective", true);
-}
-details.put("commit", sealed.commit().id().toString());
+            details.put("effective", true);
+        }
+        details.put("commit", sealed.commit().id().toString());
         filter.permit().audit().record("reveal", details);
     }
 }

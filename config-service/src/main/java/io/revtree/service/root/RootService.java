@@ -1,6 +1,5 @@
 package io.revtree.service.root;
 
-import java.util.Objects;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -47,6 +46,7 @@ import io.revtree.status.DeadlineStatus;
 import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

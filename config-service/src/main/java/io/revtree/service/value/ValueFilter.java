@@ -1,14 +1,12 @@
 package io.revtree.service.value;
 
-import io.revtree.internal.bridge.Bridge;
-import org.jspecify.annotations.Nullable;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.Schema;
 import io.revtree.SecretException;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.request.RequestException;
 import java.util.HashMap;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The test of a search: a node passes if it meets all conditions. The value {@code null} means unset. Used by one thread. */
 public final class ValueFilter implements Predicate<Message> {
