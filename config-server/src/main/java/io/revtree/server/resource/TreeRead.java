@@ -199,7 +199,7 @@ final class TreeRead {
         return Stream.iterate(
                         first,
                         Objects::nonNull,
-                        page -> page.isLast()
+                        page -> page == null || page.isLast()
                                 ? null
                                 : state.keys(
                                         container.toString(),

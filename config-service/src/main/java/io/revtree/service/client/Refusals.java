@@ -83,11 +83,6 @@ record Refusals(String server, Answers answers) {
         if (status == 414) {
             return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);
         }
-        if (status == 400 && detail.startsWith("there is no parameter effective ")) {
-            return RequestException.unfit(
-                    server
-                            + " is older than Revtree 0.5, and knows no inherited values; upgrade it, or leave out --effective");
-        }
         FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
         if (reason != null) {
             return exception(request, reason, problem);
