@@ -138,7 +138,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     LongHistory.goals(),
                     OldBranches.goals(),
                     RuledCommits.goals(),
-InheritedValues.goals(),
+                    InheritedValues.goals(),
                     SealedImports.goals(),
                     Migrations.goals(),
                     BulkCommands.goals(),

@@ -1,33 +1,36 @@
 package io.revtree.benchmarks;
 
-import java.util.concurrent.CompletableFuture;
-import io.revtree.service.request.Search;
-import io.revtree.service.root.RootService;
-import org.openjdk.jmh.annotations.Benchmark;
-import io.revtree.FoundNode;
-import java.util.stream.Stream;
-import java.util.SplittableRandom;
-import io.revtree.service.TreeState;
-import org.openjdk.jmh.annotations.AuxCounters;
-import org.openjdk.jmh.annotations.Fork;
-import java.util.concurrent.TimeUnit;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.HashMap;
-import java.util.stream.IntStream;
 import io.revtree.ConfigRoot;
-import java.util.Map;
-import java.util.function.Function;
-import org.openjdk.jmh.annotations.Param;
-import io.revtree.store.KvStore;
-import org.openjdk.jmh.annotations.Scope;
-import org.openjdk.jmh.annotations.State;
-import io.revtree.benchmarks.proto.Router;
+import io.revtree.FoundNode;
+import io.revtree.benchmarks.proto.Backbone;
 import io.revtree.benchmarks.proto.District;
 import io.revtree.benchmarks.proto.Preset;
-import io.revtree.benchmarks.proto.Backbone;
+import io.revtree.benchmarks.proto.Router;
+import io.revtree.service.TreeState;
+import io.revtree.service.request.Search;
+import io.revtree.service.root.RootService;
+import io.revtree.store.KvStore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.AuxCounters;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+
 /** Searches and edits of a fleet with five layers and rules, in a heap of 1 GB. Hosts get their role and their groups at random. */
-@Fork(value = 3, jvmArgs = {"-Xms1g", "-Xmx1g", Heap.COLLECTOR})
+@Fork(
+        value = 3,
+        jvmArgs = {"-Xms1g", "-Xmx1g", Heap.COLLECTOR})
 public class InheritedValues extends SideBySide {
 
     private static final String ROUTERS = "/districts/*/routers/*";
@@ -86,7 +89,12 @@ public class InheritedValues extends SideBySide {
     }
 
     private static Goal goal(String name, String unit, double wanted, String counter) {
-        return new Goal("inheritance: " + name, unit, true, wanted, figures -> figures.counter("InheritedValues.fleet", counter));
+        return new Goal(
+                "inheritance: " + name,
+                unit,
+                true,
+                wanted,
+                figures -> figures.counter("InheritedValues.fleet", counter));
     }
 
     @Benchmark
@@ -139,7 +147,8 @@ public class InheritedValues extends SideBySide {
 
     private static void search(ConfigRoot root, boolean isEffective) {
         TreeState state = new RootService(root, false).at(null);
-        try (Stream<FoundNode> found = (isEffective ? state.effective() : state).find(new Search(ROUTERS, List.of("firmware=25.3"), null))) {
+        try (Stream<FoundNode> found =
+                (isEffective ? state.effective() : state).find(new Search(ROUTERS, List.of("firmware=25.3"), null))) {
             if ((found.count() > 0) != isEffective) {
                 throw new IllegalStateException("only inherited values have this firmware");
             }
@@ -154,7 +163,8 @@ public class InheritedValues extends SideBySide {
             double longest = 0;
             while (!running.isDone()) {
                 Side commit = new Side();
-                commit.time(1, () -> other.setField("/districts/d0/routers/r0", "description", "at " + System.nanoTime()));
+                commit.time(
+                        1, () -> other.setField("/districts/d0/routers/r0", "description", "at " + System.nanoTime()));
                 longest = Math.max(longest, commit.millis());
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             }
@@ -166,7 +176,11 @@ public class InheritedValues extends SideBySide {
     /** Commits the layers, and then times the commit of the hosts, from messages in memory. */
     private static void fill(KvStore store, int hosts, Side importing) {
         Backbone.Builder net = Backbone.newBuilder()
-                .setDefaults(Preset.newBuilder().setMtu(1500).setFirmware("24.0").addDns("10.0.0.53").addDns("10.0.1.53"))
+                .setDefaults(Preset.newBuilder()
+                        .setMtu(1500)
+                        .setFirmware("24.0")
+                        .addDns("10.0.0.53")
+                        .addDns("10.0.1.53"))
                 .addGroups(Preset.newBuilder().setName("few"));
         for (int i = 0; i < PRESETS; i++) {
             net.addRoles(Preset.newBuilder().setName("role" + i).setFirmware("25." + i))

@@ -88,7 +88,8 @@ public final class EffectiveNode {
         NodeType type = place.type();
         return Canonical.encode(
                 type.shape(),
-                chain.fields.copy()
+                chain.fields
+                        .copy()
                         .overlay(type.descriptor(), own, layering.heir(type).merges())
                         .toByteArray());
     }

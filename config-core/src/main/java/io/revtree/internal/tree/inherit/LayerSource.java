@@ -1,13 +1,13 @@
 package io.revtree.internal.tree.inherit;
 
-import io.revtree.internal.proto.wire.WireCursor;
-import java.util.ArrayList;
-import io.revtree.internal.proto.schema.NodeType;
-import java.nio.charset.StandardCharsets;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.proto.wire.WireCursor;
 import io.revtree.internal.tree.walk.ContainerPath;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -58,7 +58,8 @@ sealed interface LayerSource {
                 }
             } else {
                 Object value = type.parse(encoded).getAllFields().getOrDefault(field, List.of());
-                (value instanceof List<?> all ? all : List.of(value)).forEach(key -> keys.add(MarkedFields.text(field, key)));
+                (value instanceof List<?> all ? all : List.of(value))
+                        .forEach(key -> keys.add(MarkedFields.text(field, key)));
             }
             return keys;
         }

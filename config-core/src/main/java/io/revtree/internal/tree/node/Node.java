@@ -1,6 +1,5 @@
 package io.revtree.internal.tree.node;
 
-import java.nio.ByteBuffer;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.revtree.internal.proto.schema.ChildField;
@@ -17,6 +16,7 @@ import io.revtree.store.BlobId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.SoftReference;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

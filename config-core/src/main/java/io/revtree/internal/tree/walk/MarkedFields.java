@@ -127,8 +127,6 @@ public final class MarkedFields {
         return true;
     }
 
-
-
     private void addAll(Message message, FieldPath path, int anyDepth, List<Value> values) {
         Descriptor type = message.getDescriptorForType();
         if (type.getFullName().equals(ANY)) {
