@@ -243,7 +243,7 @@ public final class ConfigDiff {
     public boolean isEmpty() {
         ComparedTrees both = whole();
         Tree from = both.from();
-        return from.root().isHashed() && both.to().root().isHashed()
+        return (from.root().isHashed() && both.to().root().isHashed())
                 ? from.id().equals(both.to().id())
                 : !ChangeSearch.differs(from, both.to(), ConfigPath.ROOT);
     }

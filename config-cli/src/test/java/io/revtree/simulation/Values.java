@@ -84,7 +84,7 @@ record Values(SortedMap<Cell, String> cells) {
         return Cell.INHERITED_FIELDS.stream()
                 .map(field -> strongestFirst.stream()
                         .map(node -> new Cell(node, field))
-                        .filter(cells::containsKey)
+                        .filter(cell -> !get(cell).isEmpty())
                         .findFirst()
                         .orElse(new Cell(device, field)));
     }

@@ -1,5 +1,6 @@
 package io.revtree.internal.proto.option;
 
+import java.util.stream.Stream;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -73,8 +74,8 @@ final class PairCheck {
     private boolean refersAlike(FieldDescriptor heir, FieldDescriptor layer) {
         String ours = value(OwnerOption.REFERS_TO, heir);
         String theirs = value(OwnerOption.REFERS_TO, layer);
-        return ours.isEmpty() || theirs.isEmpty() || ours.startsWith("/") || theirs.startsWith("/")
-                ? ours.equals(theirs)
+        boolean areRelative = Stream.of(ours, theirs).noneMatch(path -> path.isEmpty() || path.startsWith("/"));
+return !areRelative ? ours.equals(theirs)
                 : paths.targets(ours, heir.getContainingType())
                         .equals(paths.targets(theirs, layer.getContainingType()));
     }

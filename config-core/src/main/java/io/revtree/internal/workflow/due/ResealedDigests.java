@@ -88,7 +88,7 @@ public final class ResealedDigests {
                             sealed,
                             older.birth(),
                             repository.effective(
-                                    older.commit().schema(), head.commit().schema(), sealed, tree));
+                                    older.commit().schema(), head.commit().schema(), sealed, /* stored= */ tree));
                 },
                 older);
     }
