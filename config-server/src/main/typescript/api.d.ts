@@ -32,6 +32,8 @@ type TextMatch = Schemas['Match'];
 type TextMatches = AnswerOf<'searchText'>;
 type Reference = Schemas['Reference'];
 type References = Required<Omit<AnswerOf<'listReferences'>, 'containers'>>;
+type InheritanceAnswer = AnswerOf<'getInheritance'>;
+type Heirs = NonNullable<InheritanceAnswer['heirs']>;
 type Violation = Schemas['Violation'];
 type Violations = Pick<AnswerOf<'listViolations'>, 'violations' | 'violation_count'>;
 

@@ -27,6 +27,8 @@ interface View {
   content: unknown;
   /** The places whose changes update the view. */
   pattern?: string;
+  /** Narrows these places: returns whether a change at a path can alter the view. */
+  concerns?: (path: string) => boolean;
   /** The commit from which they are watched. */
   commit?: string;
   isFailure?: boolean;
@@ -74,6 +76,8 @@ interface TableSource {
 /** The nodes of a table with the user's filter and order. */
 interface TableQuery extends TableSource {
   branch: string;
+  /** The parameter that adds inherited values to rows and conditions; empty for own values. */
+  effective: string;
   /** The beginning of the keys. */
   key: string;
   status: string;

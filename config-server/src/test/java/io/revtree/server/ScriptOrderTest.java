@@ -29,6 +29,7 @@ class ScriptOrderTest {
             "changes/", // differences, conflicts and violations
             "workflows/", // reconcilers, deadlines and proposals
             "editing/", // forms, editors and the dialog that commits
+            "layers/", // inherited values and heirs
             "views/", // the tree, its history, searches and branches
             ""); // the frame: navigation, header and login
 

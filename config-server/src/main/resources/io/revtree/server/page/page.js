@@ -18,6 +18,7 @@ import {drawAll, pollSoon, startPolling} from './workflows/status.js';
 import {controls} from './editing/controls.js';
 import * as drafts from './editing/drafts.js';
 import {preview} from './editing/preview.js';
+import {effectiveIn} from './layers/value-choice.js';
 import {checkView} from './views/check.js';
 import {compareView} from './views/compare.js';
 import {failure, unknownView, withoutRights} from './views/failures.js';
@@ -193,7 +194,7 @@ async function show({isUpdate = false, scroll} = {}) {
     draw();
   }
   shown = {url, view: next};
-  updates.watch(next.pattern ?? '', next.commit);
+  updates.watch(next.pattern ?? '', next.commit, next.concerns);
   if (isUpdate) redraw();
   else draw();
   drafts.restore(entry);
@@ -377,7 +378,7 @@ async function search(from, text) {
     if (field) /** @type {HTMLInputElement} */ (element('.top input')).value = '';
     return tell(message);
   }
-  await page.go(places.link('/find', {text, at}));
+  await page.go(places.link('/find', {text, at, effective: effectiveIn(from)}));
 }
 
 // Back and Forward: each entry of the browser's history has its own position, and the place that one comes from is marked.

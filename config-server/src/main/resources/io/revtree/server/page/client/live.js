@@ -23,6 +23,13 @@ async function mayDiffer(pattern, from, to) {
 }
 
 /**
+ * Returns whether an event lists all changes of its commit, and none of them concerns a view.
+ * @type {(commit: Changes, concerns: (path: string) => boolean) => boolean}
+ */
+const isUnrelated = ({changes, change_count}, concerns) =>
+  change_count > 0 && changes.length === change_count && !changes.some(({path}) => concerns(path));
+
+/**
  * Returns a watch that calls changed when commits have changed what is watched, and again later if it returns false. It
  * calls stateChanged when its own state has changed: off, on or away.
  * @param {() => boolean} changed
@@ -38,6 +45,10 @@ export function live(changed, stateChanged) {
    * @type {string | undefined}
    */
   let position;
+  /** @type {View['concerns']} */
+  let concerns;
+  /** The last commit that did not concern the view. */
+  let ignored = '';
   let turn = 0;
   let timer = 0;
   let outage = 0;
@@ -72,6 +83,12 @@ export function live(changed, stateChanged) {
     }, QUIET_MILLIS);
   }
 
+  /** @param {MessageEvent<string>} event */
+  function committed({data, lastEventId}) {
+    if (concerns && isUnrelated(JSON.parse(data), concerns)) ignored = lastEventId;
+    else update();
+  }
+
   /** Takes the stream, if this window has a use for it. */
   function open() {
     if (stream || !pattern || document.hidden) return;
@@ -80,7 +97,8 @@ export function live(changed, stateChanged) {
     claims.postMessage(null);
     connecting();
     stream = new EventSource(withQuery(`${ROOT}/v1/watch`, {pattern, from: position, branch: BRANCH}));
-    for (const kind of ['commit', 'skipped', 'state', 'deleted']) stream.addEventListener(kind, update);
+    stream.addEventListener('commit', committed);
+    for (const kind of ['skipped', 'state', 'deleted']) stream.addEventListener(kind, update);
     stream.onopen = () => set('on');
     stream.onerror = () => {
       connecting();
@@ -116,9 +134,14 @@ export function live(changed, stateChanged) {
    * Watches another pattern from a commit on; an empty one ends the watch.
    * @param {string} next
    * @param {string} [from]
+   * @param {View['concerns']} [filter]
    */
-  function watchOther(next, from) {
+  function watchOther(next, from, filter) {
+    // A commit that came while this view was loading has been judged for the view before.
+    const mayBeStale = ignored && ignored !== from;
+    [concerns, ignored] = [filter, ''];
     if (next === pattern) {
+      if (mayBeStale) update();
       if (stream) position = from;
       return;
     }

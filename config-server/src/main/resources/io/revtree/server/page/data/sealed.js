@@ -14,6 +14,13 @@ export const SEALED = '(sealed)';
 export const isSealed = (value) =>
   typeof value === 'string' && (value.startsWith(PREFIX) || value.startsWith(BYTES_PREFIX));
 
+/**
+ * Returns whether a value is sealed or has a sealed part.
+ * @type {(value: unknown) => boolean}
+ */
+export const hasSealed = (value) =>
+  typeof value === 'object' && value !== null ? Object.values(value).some(hasSealed) : isSealed(value);
+
 /** @param {string} json */
 export const withoutSealed = (json) => json.replace(IN_JSON, SEALED);
 

@@ -1,5 +1,6 @@
 // Changes to a node, which the user sees before they are made. Each is made from the state that the user has seen, and
 // the server merges it with the commits since. The suggested messages have no values, which may be secrets.
+import {label, valueAt, withValue} from '../data/pointers.js';
 import {withQuery} from '../client/api.js';
 import {baseOf} from '../client/bases.js';
 import * as places from '../client/places.js';
@@ -124,6 +125,23 @@ export function putBack(page, seen, values, field, earlier) {
     title: `Put ${field.name} back`,
     action: 'Put back',
     message: `Put ${field.name} of ${path} back`,
+  });
+}
+
+/**
+ * Previews the removal of an own value that overrides an inherited one. The parts above it go too if they have nothing else.
+ * @param {Page} page
+ * @param {Seen} seen
+ * @param {Values} values
+ * @param {Step[]} steps
+ */
+export function inheritAgain(page, seen, values, steps) {
+  const kept = steps.findLastIndex((_, i) => !i || Object.keys(valueAt(values, steps.slice(0, i))).length > 1);
+  const changed = {[steps[0]]: withValue(values, steps.slice(0, kept + 1), undefined)[steps[0]]};
+  return edit(page, seen, values, changed, {
+    title: `Inherit ${label(steps)} again`,
+    action: 'Inherit again',
+    message: `Inherit ${label(steps)} of ${seen.place.path} again`,
   });
 }
 

@@ -2,11 +2,13 @@
 import {html, nothing} from '../lit/lit-html.js';
 import {differing, toJson} from '../data/json.js';
 import * as places from '../client/places.js';
+import {offered as offeredValues} from '../widgets/layers.js';
 import {isChanged} from '../widgets/unsaved.js';
 import {loadAce} from './ace.js';
 import {controls, input, isNested, reveal, showAt, showProblem, submitByKeys, submitting, valueIn} from './controls.js';
 import {keysFor, yamlEditor, yamlOf} from './yaml-editor.js';
 
+/** @import {Offer} from '../client/inheritance.js' */
 /** @typedef {import('./controls.js').Control} Control */
 
 /** In a form with up to this many fields, all that are not nested have a row from the start. */
@@ -30,15 +32,16 @@ const NODE_LINES = 12;
  * @param {object} node
  * @param {Field[]} node.fields
  * @param {Values} node.values
+ * @param {Offer[]} [node.inheritable] the values of its layers, which are only hints
  * @param {(changed: Values) => Promise<string | null>} node.submit gets the fields that the user has changed, and returns
  *     the URL to go on with, or null to stay in the form
  */
-export async function form(page, url, seen, {fields, values, submit}) {
+export async function form(page, url, seen, {fields, values, inheritable = [], submit}) {
   const {path, container} = seen.place;
   const parameter = container ? 'add' : 'edit';
   const isYaml = url.searchParams.get(parameter) === 'yaml';
   const [body] = await Promise.all([
-    isYaml ? wholeNode(seen, values) : rows(seen, fields, values),
+    isYaml ? wholeNode(seen, values) : rows(seen, fields, values, inheritable),
     isYaml || fields.some(isNested) ? loadAce() : null,
   ]);
   const send = submitting(async () => {
@@ -56,6 +59,7 @@ export async function form(page, url, seen, {fields, values, submit}) {
     html`<a href=${places.href(path, '', {[parameter]: value})} aria-current=${isShown ? 'page' : nothing}>${text}</a>`;
   return html`<form class="fields panel" @submit=${send} @input=${edited} @keydown=${submitByKeys}>
     <nav class="modes" aria-label="Kind of editor">${tab('Fields', '1', !isYaml)} ${tab('YAML', 'yaml', isYaml)}</nav>
+    ${isYaml && inheritable.length ? html`<p class="empty">These are the node’s own values. It inherits those that you leave out.</p>` : nothing}
     ${body.content} ${formFooter(page, path)}
   </form>`;
 }
@@ -99,10 +103,21 @@ async function wholeNode(seen, values) {
  * @param {Seen} seen
  * @param {Field[]} fields
  * @param {Values} values
+ * @param {Offer[]} inheritable
  * @returns {Promise<Body>}
  */
-async function rows(seen, fields, values) {
-  const unset = fields.filter(({name, key}) => values[name] === undefined && !key);
+async function rows(seen, fields, values, inheritable) {
+  /** @param {string} name */
+  const hint = (name) => {
+    // An empty field inherits nothing while the node sets another field of its oneof.
+    const given = inheritable.filter(
+      ({steps, overridden}) => steps[0] === name && (!overridden || values[name] !== undefined),
+    );
+    return given.length
+      ? html`<small class="inherits">If not set, inherits ${offeredValues(given, [name], '')}</small>`
+      : nothing;
+  };
+  const unset = fields.filter(({name, key}) => values[name] === undefined && !key && hint(name) === nothing);
   const offered = fields.length > FIELDS_MAX ? unset : unset.filter(isNested);
   /** @type {(field: Field, id: string) => Promise<unknown>} */
   const control = async (field, id) => {
@@ -125,7 +140,7 @@ async function rows(seen, fields, values) {
         >${field.key ? html` <small>key</small>` : nothing}
       </th>
       <td>
-        ${await control(field, `field-${i}`)}
+        ${await control(field, `field-${i}`)} ${hint(field.name)}
         <div id="field-${i}-violations"></div>
       </td>
     </tr>`;

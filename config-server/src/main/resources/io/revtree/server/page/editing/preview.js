@@ -12,6 +12,7 @@ import {firstLine, time} from '../widgets/values.js';
 import {schemaChanges} from '../changes/changes.js';
 import {choices} from '../changes/conflicts.js';
 import {effects, groupCards} from '../changes/groups.js';
+import {heirChanges} from '../changes/heir-changes.js';
 import {removalExtent} from '../changes/removal.js';
 import {checkedChanges, verdict} from '../changes/violations.js';
 import {deadlineChoice} from '../workflows/deadline-choice.js';
@@ -187,6 +188,7 @@ export async function preview(page, change) {
         <h1 id="preview-title">${change.title}</h1>
         <div class="plan">
           ${result && change.isRemoval ? removalExtent(result) : nothing}
+          ${result?.warnings?.map((warning) => html`<p class="effect" role="status">${warning}</p>`)}
           ${result?.undone ? undoneNote(result.undone) : nothing}
           ${
             change.sides && conflicts.length
@@ -195,6 +197,7 @@ export async function preview(page, change) {
               : nothing
           }
           ${result ? planOf(result, change.isBulk) : html`<p class="empty panel">Choose above, and see it here.</p>`}
+          ${result ? heirChanges(result) : nothing}
         </div>
         <div class="decision">
           <label>Message <input name="message" value=${suggested} maxlength="2000" autocomplete="off" /></label>

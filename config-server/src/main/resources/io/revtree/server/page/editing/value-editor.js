@@ -2,11 +2,12 @@
 import {html, nothing, render} from '../lit/lit-html.js';
 import {TypedJson} from '../data/json.js';
 import {fieldPathOf, label, shortLabel, valueAt, withValue} from '../data/pointers.js';
-import {isSealed} from '../data/sealed.js';
+import {hasSealed, isSealed} from '../data/sealed.js';
 import {get, ifFound, Problem} from '../client/api.js';
 import * as places from '../client/places.js';
 import {element, refocus} from '../widgets/dom.js';
 import {hasInput, mayLeave} from '../widgets/unsaved.js';
+import {text as asText} from '../widgets/values.js';
 import {loadAce} from './ace.js';
 import {controls, input, showAt, showProblem, submit, submitByKeys, submitting, valueIn} from './controls.js';
 import * as edits from './edits.js';
@@ -21,6 +22,7 @@ const ID = 'value';
  * @property {Seen} seen
  * @property {Values} values the fields of the node that the user has seen
  * @property {Step[]} steps the position of the value in them
+ * @property {unknown} [inherited] the value to override, if the node has none of its own there
  */
 
 /**
@@ -37,6 +39,12 @@ let opened = null;
 /** Counts the requests to edit, of which only the last one is shown. */
 let turn = 0;
 
+/** @param {Edited} edited */
+const isOverride = ({inherited}) => inherited !== undefined;
+
+/** @param {Edited} edited */
+const shownValue = (edited) => (isOverride(edited) ? edited.inherited : valueAt(edited.values, edited.steps));
+
 /**
  * Shows the button that edits a value. The editor stands in the slot of the button's row.
  * @param {Edited} edited
@@ -44,8 +52,14 @@ let turn = 0;
 export function editButton(edited) {
   /** @param {Event & {currentTarget: HTMLElement}} event */
   const click = ({currentTarget}) => edited.page.action(() => editValue(edited, currentTarget))();
-  return html`<button type="button" class="small edit" aria-label="Edit ${label(edited.steps)}" @click=${click}>
-    Edit
+  const verb = isOverride(edited) ? 'Override' : 'Edit';
+  return html`<button
+    type="button"
+    class="small ${verb.toLowerCase()}"
+    aria-label="${verb} ${label(edited.steps)}"
+    @click=${click}
+  >
+    ${verb}
   </button>`;
 }
 
@@ -82,14 +96,28 @@ export function reopening() {
  * @param {Edited} edited
  * @returns {Promise<ValueControl>}
  */
-async function controlOf({seen, values, steps}) {
-  const value = valueAt(values, steps);
+async function controlOf(edited) {
+  const {seen, steps} = edited;
+  const value = shownValue(edited);
+  // A secret is sealed for the path of its layer, so an override starts without it.
+  const startsEmpty = hasSealed(edited.inherited);
   const name = String(steps[0]);
   const place = {seen, field: fieldPathOf(steps)};
   if (typeof value === 'object') {
-    const [given] = await Promise.all([yamlOf(place), loadAce()]);
+    const effective = isOverride(edited) ? 'true' : '';
+    const placeholder = startsEmpty ? asText(value) : '';
+    const [given] = await Promise.all([startsEmpty ? '' : yamlOf(place, {effective}), loadAce()]);
     const {containers, isKeyList} = keysFor(seen.place.fields.find((field) => field.name === name));
-    const content = yamlEditor(place, {id: ID, name, label: shortLabel(steps), given, lines: 3, containers, isKeyList});
+    const content = yamlEditor(place, {
+      id: ID,
+      name,
+      label: shortLabel(steps),
+      given,
+      placeholder,
+      lines: 3,
+      containers,
+      isKeyList,
+    });
     return {field: {name, type: 'message', example: {}}, content, isYaml: true};
   }
   /** @type {Field | undefined} */
@@ -101,7 +129,7 @@ async function controlOf({seen, values, steps}) {
   const field =
     declared && (declared.wraps || declared.type !== 'message') ? {...declared, name} : {name, type, example: ''};
   if (declared?.secret || isSealed(value)) field.secret = true;
-  return {field, content: input(field, value, ID, label(steps)), isYaml: false};
+  return {field, content: input(field, startsEmpty ? undefined : value, ID, label(steps)), isYaml: false};
 }
 
 /**
@@ -109,10 +137,10 @@ async function controlOf({seen, values, steps}) {
  * @param {Edited} edited
  * @param {Field} field
  */
-async function entered({values, steps}, field) {
+async function entered(edited, field) {
   const value = await valueIn(field, controls()[0]);
   if (value === undefined) return (field.wraps ?? field.type) === 'text' && !field.secret ? '' : undefined;
-  if (typeof valueAt(values, steps) !== 'number' || field.type !== 'number') return value;
+  if (typeof shownValue(edited) !== 'number' || field.type !== 'number') return value;
   const text = String(value).trim();
   if (/^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(text)) return new TypedJson(text);
   throw new Problem(400, `${JSON.stringify(text)} is not a number`, field.name);
@@ -136,10 +164,13 @@ function open(host, edited, control, opener) {
     return page.again(); // live changes were not shown meanwhile
   };
   const save = async () => {
-    const changed = {[field.name]: withValue(values, steps, await entered(edited, field))[field.name]};
+    const value = await entered(edited, field);
+    if (value === undefined && isOverride(edited))
+      throw new Problem(400, 'Enter a value: an empty one cannot override the inherited one.');
+    const changed = {[field.name]: withValue(values, steps, value)[field.name]};
     const {path} = seen.place;
     const made = await edits.edit(page, seen, values, changed, {
-      message: `Set ${shortLabel(steps).replace('…', '')} of ${path}`,
+      message: `${isOverride(edited) ? 'Override' : 'Set'} ${shortLabel(steps).replace('…', '')} of ${path}`,
     });
     if (!made) return;
     host.remove();
@@ -148,7 +179,7 @@ function open(host, edited, control, opener) {
     else if (opener?.isConnected) opener.focus({preventScroll: true});
   };
   const send = submitting(
-    () => (hasInput() ? save() : cancel()),
+    () => (hasInput() || isOverride(edited) ? save() : cancel()),
     ({status, message, inText}) => new Problem(status, inText?.problem ?? message, field.name),
   );
   /** @param {Event & {currentTarget: HTMLFormElement}} event */

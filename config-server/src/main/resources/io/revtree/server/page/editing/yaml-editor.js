@@ -32,8 +32,9 @@ const queryOf = ({seen, field}) => ({path: seen.place.path, at: seen.head, field
 /**
  * Returns the YAML of a value in the state that the user has seen.
  * @param {YamlPlace} place
+ * @param {Query} more
  */
-export const yamlOf = (place) => getText('/v1/tree', {...queryOf(place), format: 'yaml'});
+export const yamlOf = (place, more = {}) => getText('/v1/tree', {...queryOf(place), format: 'yaml', ...more});
 
 /**
  * Lets the server read a text in the state that the user has seen, or in the newest one if that was pruned.

@@ -9,6 +9,7 @@ import {protectionNote} from '../workflows/protection.js';
 import {placeStatus} from '../workflows/targets.js';
 import * as edits from '../editing/edits.js';
 import {form} from '../editing/form.js';
+import {valueChoice} from '../layers/value-choice.js';
 import {crumbs, past} from './heading.js';
 import {nodeTable} from './table.js';
 
@@ -49,6 +50,7 @@ export async function container(page, url, seen) {
     </div>
     ${past(page, seen)} ${protectionNote(seen)} ${awaitedProposals(page, seen)} ${status}
     ${isAdding ? await form(page, url, seen, {fields: addable, values: {}, submit: add}) : nothing}
+    ${count ? valueChoice(url, place) : nothing}
     ${count ? (await nodeTable(page, url, source)).content : isAdding ? nothing : empty(seen, canAdd)}`;
 }
 

@@ -15,6 +15,7 @@ import {valueLines} from '../widgets/yaml-lines.js';
 import * as edits from '../editing/edits.js';
 import {putBackButton, putBackFrom} from '../editing/put-back.js';
 import {editButton} from '../editing/value-editor.js';
+import {inheritedLine, overrideNote} from '../layers/inherited.js';
 import {targetLink} from './references.js';
 
 /** @import {Origins, Source} from '../client/origins.js' */
@@ -23,11 +24,12 @@ import {targetLink} from './references.js';
 /**
  * A node as it is shown.
  * @typedef {object} ShownNode
- * @property {Values} values the fields that are shown
+ * @property {Values} values the node's own fields
+ * @property {import('../client/inheritance.js').Inheritance} inheritance
  * @property {Values | null} now the fields in the newest state; null if the node was removed, or has another position
  * @property {Origins} origins
  * @property {Promise<import('./references.js').Loaded> | null} references
- * @property {Values | null} previous the fields before the live change that has just come
+ * @property {Values | null} previous the effective fields before the live change that has just come
  */
 
 /** @param {Field[]} some */
@@ -42,6 +44,9 @@ const isSame = (one, other) => one?.commit.id === other?.commit.id;
 
 /** @type {(seen: Seen, node: ShownNode, field: Field) => boolean} */
 const isWritable = ({rights}, {now}, field) => !!now && !field.key && !field.access && covers(rights.write);
+
+/** @type {(page: Page, seen: Seen, node: ShownNode, field: Field) => import('../layers/inherited.js').HeirField} */
+const asHeir = (page, seen, node, field) => ({...node, page, seen, canEdit: !seen.at && isWritable(seen, node, field)});
 
 /**
  * Shows the button that gives a whole field the value that this branch had before, or, in an earlier state, the value that
@@ -93,8 +98,9 @@ const valueNow = ({values, now}, name) =>
  * @returns {Annotate}
  */
 function annotations(page, seen, node, field) {
-  const {values, origins, previous} = node;
+  const {inheritance, origins, previous} = node;
   const {name} = field;
+  const heir = asHeir(page, seen, node, field);
   const last = origins.fields.get(name);
   const all = origins.parts.get(pointerOf([name]));
   // A removal leaves no line that could name it.
@@ -103,10 +109,12 @@ function annotations(page, seen, node, field) {
     [...origins.fields.values()].find(({before}) => !before) ??
     (all?.oldest.commit.parents.length ? undefined : all?.oldest);
   const fresh = new Set(
-    previous ? [...Pair.of(previous, values).at(name).differences()].map(({steps}) => pointerOf(steps)) : [],
+    previous
+      ? [...Pair.of(previous, inheritance.effective).at(name).differences()].map(({steps}) => pointerOf(steps))
+      : [],
   );
   /** @param {Step[]} steps */
-  const inherited = (steps) => {
+  const sourceAbove = (steps) => {
     for (let length = steps.length - 1; length > 1; length--) {
       const sources = origins.parts.get(pointerOf(steps.slice(0, length)));
       if (sources && sources.leaves > 1) return sources.oldest;
@@ -114,11 +122,23 @@ function annotations(page, seen, node, field) {
     return top;
   };
   return ({steps, value}, isFolded) => {
+    const flash = fresh.has(pointerOf(steps)) ? 'flash' : '';
+    const inherited = inheritedLine(heir, steps);
+    if (inherited)
+      return {
+        style: `inherited first ${inherited.isWhole || isFolded ? 'named' : ''} ${flash}`,
+        text: inherited.secret,
+        note: steps.length === 1 ? valueNow(node, name) : nothing,
+        side: html`<div class="who">${inherited.origin}</div>
+          <div class="do">
+            ${inherited.button} ${seen.at && steps.length === 1 ? putBackField(page, seen, node, field) : nothing}
+          </div>`,
+      };
     const sources = origins.parts.get(pointerOf(steps));
     const isTop = steps.length === 1;
     const source = isTop && !isFolded ? top : isTop ? last : isFolded ? sources?.newest : sources?.oldest;
     const isPassage = isNested(value) && !isFolded && sources?.leaves === 1;
-    const isNamed = isTop || (!isPassage && !isSame(source, inherited(steps)));
+    const isNamed = isTop || (!isPassage && !isSame(source, sourceAbove(steps)));
     const parent = source && !isSame(source, created) ? arrival(source).parents[0] : undefined;
     const canPutBack =
       parent && !seen.at && isWritable(seen, node, field) && !isPassage && isSame(sources?.oldest, sources?.newest);
@@ -130,9 +150,12 @@ function annotations(page, seen, node, field) {
         ? putBackButton(page, steps, () => putBackFrom(page, seen, parent, steps))
         : nothing;
     return {
-      style: `${isNamed ? 'named' : ''} ${parent ? '' : 'first'} ${fresh.has(pointerOf(steps)) ? 'flash' : ''}`,
+      style: `${isNamed ? 'named' : ''} ${parent ? '' : 'first'} ${flash}`,
       text: isSealed(value) ? revealable(page, seen, steps, value) : undefined,
-      note: isTop ? valueNow(node, name) : isNested(value) ? nothing : target(seen, node, field, steps),
+      note: [
+        isTop ? valueNow(node, name) : isNested(value) ? nothing : target(seen, node, field, steps),
+        overrideNote(heir, steps),
+      ],
       side: html`<div class="who">${source && (isNamed || !isNested(value)) ? setBy(source) : nothing}</div>
         <div class="do">${edit(page, seen, node, field, steps)} ${putBack}</div>`,
     };
@@ -146,7 +169,8 @@ function annotations(page, seen, node, field) {
  * @param {ShownNode} node
  */
 export function fields(page, seen, node) {
-  const {values, origins, previous} = node;
+  const {origins, previous} = node;
+  const values = node.inheritance.effective;
   const stored = seen.place.fields.filter((field) => field.access !== 'REAL_TIME');
   if (!stored.length) return nothing;
   const changed = previous ? differing(previous, values) : [];
@@ -169,14 +193,21 @@ export function fields(page, seen, node) {
   const plainRow = (field) => {
     const {name} = field;
     const origin = origins.fields.get(name);
-    return html`<tr class="${changed.includes(name) ? 'flash' : ''} ${origin?.before ? '' : 'first'}">
+    const heir = asHeir(page, seen, node, field);
+    const inherited = inheritedLine(heir, [name]);
+    return html`<tr
+      class="${changed.includes(name) ? 'flash' : ''} ${inherited ? 'inherited' : origin?.before ? '' : 'first'}"
+    >
       <th scope="row">${name}</th>
       <td class="plain">
-        ${isSealed(values[name]) ? html`<span class="value">${revealable(page, seen, [name], values[name])}</span>` : shown(values[name])}${target(seen, node, field, [name])}${valueNow(node, name)}
+        ${isSealed(values[name]) ? html`<span class="value">${inherited?.secret ?? revealable(page, seen, [name], values[name])}</span>` : shown(values[name])}${target(seen, node, field, [name])}${valueNow(node, name)}
+        ${overrideNote(heir, [name])}
         <div class="slot"></div>
       </td>
-      <td class="who">${origin ? setBy(origin) : nothing}</td>
-      <td class="do">${edit(page, seen, node, field, [name])} ${putBackField(page, seen, node, field)}</td>
+      <td class="who">${inherited?.origin ?? (origin ? setBy(origin) : nothing)}</td>
+      <td class="do">
+        ${inherited?.button ?? edit(page, seen, node, field, [name])} ${putBackField(page, seen, node, field)}
+      </td>
     </tr>`;
   };
   return html`<div class="panel">

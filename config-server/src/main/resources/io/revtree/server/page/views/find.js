@@ -5,6 +5,7 @@ import {asProblem, get, newest, objectionTo, REFUSALS} from '../client/api.js';
 import * as places from '../client/places.js';
 import {problemLine} from '../widgets/dom.js';
 import {commitLink} from '../widgets/values.js';
+import {effectiveIn, valueChoice} from '../layers/value-choice.js';
 import {commitAt, state} from './heading.js';
 import {parseSearch, patternOf} from './search-text.js';
 import {nodeTable} from './table.js';
@@ -20,14 +21,16 @@ import {hints, lookUp, removals, topLists} from './top-lists.js';
  * @property {string} at
  * @property {Commit | null} commit the commit of that revision
  * @property {string[]} lists the containers nearest to the root
+ * @property {Place} root
+ * @property {string} effective the parameter that adds inherited values; empty for own values
  */
 
 /** @type {ViewLoader} */
 export async function findView(page, url, isUpdate) {
   const given = url.searchParams.get('text') ?? '';
   const at = url.searchParams.get('at') ?? '';
-  const [commit, lists] = await Promise.all([commitAt(at), topLists(at)]);
-  const question = {given, ...parseSearch(given), at, commit, lists};
+  const [commit, {root, lists}] = await Promise.all([commitAt(at), topLists(at)]);
+  const question = {given, ...parseSearch(given), at, commit, lists, root, effective: effectiveIn(url)};
   const {place, where} = question;
   /** @type {(heading: string, problem: unknown) => Promise<View>} */
   const help = async (heading, problem) => ({
@@ -51,10 +54,11 @@ export async function findView(page, url, isUpdate) {
 }
 
 /** @param {Question} question */
-const stateNote = ({given, at, commit}) =>
+const stateNote = ({given, at, commit, effective}) =>
   at
     ? html`<p class="note">
-        ${state('In the state', at, commit)} <a href=${places.link('/find', {text: given})}>Search the newest one</a>
+        ${state('In the state', at, commit)}
+        <a href=${places.link('/find', {text: given, effective})}>Search the newest one</a>
       </p>`
     : nothing;
 
@@ -65,7 +69,7 @@ const stateNote = ({given, at, commit}) =>
  * @returns {ReturnType<ViewLoader>}
  */
 async function byText(url, question) {
-  const {given, place, at, commit, lists} = question;
+  const {given, place, at, commit, lists, root, effective} = question;
   const isQuoted = given.trim() !== place;
   const isPath = !isQuoted && place.startsWith('/');
   const noPath = isPath ? await objectionTo(get('/v1/schema', {path: place, at})) : null;
@@ -79,7 +83,7 @@ async function byText(url, question) {
     return {instead: places.href(present[0], at)};
 
   const path = url.searchParams.get('path') ?? '';
-  const search = textSearch({text: sought, path, at: id}, at);
+  const search = textSearch({text: sought, path, at: id, effective}, at);
   const [removed, help] = await Promise.all([
     removals(
       keys.flatMap((key) => key.absent),
@@ -90,7 +94,7 @@ async function byText(url, question) {
   return {
     title: 'Search',
     start: search.start,
-    content: html`${search.element}
+    content: html`${valueChoice(url, root)}${search.element}
     ${
       removed.length
         ? html`<h2>Removed</h2>
@@ -109,7 +113,8 @@ async function byText(url, question) {
     ${
       path
         ? html`<p class="note">
-            Only in <bdi>${path}</bdi>. <a href=${places.link('/find', {text: given, at})}>Search the whole tree</a>
+            Only in <bdi>${path}</bdi>.
+            <a href=${places.link('/find', {text: given, at, effective})}>Search the whole tree</a>
           </p>`
         : nothing
     }
@@ -122,21 +127,24 @@ async function byText(url, question) {
  * @type {(page: Page, url: URL, question: Question, isUpdate: boolean) => ReturnType<ViewLoader>}
  */
 async function byPattern(page, url, question, isUpdate) {
-  const {given, place, where, at, commit, lists} = question;
+  const {given, place, where, at, commit, lists, root, effective} = question;
   const pattern = patternOf(place);
   const top = pattern.replace(/\/[^/]*\*.*/, '') || '/';
   const rev = commit?.id ?? (at || (await newest()));
   /** @param {Query} parameters */
   const href = (parameters) => places.link('/find', {text: given, at, ...parameters});
-  const {content, rows, all, isNarrowed} = await nodeTable(page, url, {pattern, where, top, at, rev, href});
-  if (all?.length === 1 && !isNarrowed && !isUpdate) return {instead: places.href(all[0].path, at)};
-  const isEmpty = !rows.length && !isNarrowed;
-  const found = isNarrowed ? 'Search' : `Found ${all ? '' : 'more than '}${number((all ?? rows).length)}`;
+  const {content, rows, all, isNarrowed, isRefused} = await nodeTable(page, url, {pattern, where, top, at, rev, href});
+  // The other kind of values may have more matches, so the choice stays in sight.
+  if (all?.length === 1 && !root.inheritance && !isNarrowed && !isUpdate)
+    return {instead: places.href(all[0].path, at)};
+  const isEmpty = !rows.length && !isNarrowed && !isRefused;
+  const found = isNarrowed || isRefused ? 'Search' : `Found ${all ? '' : 'more than '}${number((all ?? rows).length)}`;
   return {
     title: 'Search',
-    pattern: at ? '' : places.child(top, '**'),
+    pattern: at ? '' : places.child(effective ? '/' : top, '**'),
     commit: rev,
-    content: html`<div class="head">
+    content: html`${valueChoice(url, root)}
+      <div class="head">
         <h1 tabindex="-1">${isEmpty ? 'Nothing found' : found} for <bdi>${given}</bdi></h1>
       </div>
       ${stateNote(question)} ${isEmpty ? nothing : content} ${await hints(lists, at)}`,

@@ -1,10 +1,11 @@
 // The references of a node: links to their targets, and the nodes that refer to it. The server may have to read the whole tree
 // for them, so they are drawn after the node.
-import {html, nothing, render} from '../lit/lit-html.js';
+import {html, nothing} from '../lit/lit-html.js';
 import {pointerOf} from '../data/pointers.js';
 import {number} from '../data/texts.js';
 import {get} from '../client/api.js';
 import * as places from '../client/places.js';
+import {laterContent, newestOnly} from '../widgets/later.js';
 
 const REFERRERS_MAX = 50;
 
@@ -19,12 +20,12 @@ const REFERRERS_MAX = 50;
  */
 const NONE = {to: [], to_count: 0, from: [], targets: new Map()};
 
-/** The newest request. Each waits for the one before, or slow ones would take all connections of the browser. */
-let newest = Promise.resolve(NONE);
+const request = newestOnly();
 
 /**
  * Requests the references of a node; returns null if it cannot have any.
  * @param {Seen} seen
+ * @returns {Promise<Loaded> | null}
  */
 export function referencesOf({place, at, commit, head}) {
   const canRefer = place.fields.some((field) => field.refers_to);
@@ -34,40 +35,14 @@ export function referencesOf({place, at, commit, head}) {
     const found = await get('/v1/references', {path: place.path, at: commit?.id ?? (at || head), limit: REFERRERS_MAX});
     return {...found, targets: new Map(found.from.map((one) => [one.pointer ?? '', one]))};
   };
-  /** @type {Promise<Loaded>} */
-  const mine = newest
-    .then(() => (mine === newest ? read() : NONE))
+  return request(read)
+    .then((loaded) => loaded ?? NONE)
     .catch((caught) => ({...NONE, problem: caught instanceof Error ? caught.message : String(caught)}));
-  newest = mine;
-  return mine;
 }
-
-/** An element whose content comes later. It keeps the earlier content until then, so that a live change does not flicker. */
-class LaterContent extends HTMLElement {
-  #requested = 0;
-  #shown = 0;
-
-  /** @param {Promise<unknown>} coming */
-  set content(coming) {
-    const turn = ++this.#requested;
-    coming.then((content) => {
-      // A busy node asks again before each answer comes, so any answer counts that is newer than the one shown.
-      if (content === undefined || turn < this.#shown) return;
-      this.#shown = turn;
-      render(content, this);
-    });
-  }
-}
-
-customElements.define('later-content', LaterContent);
 
 /** @type {(references: Promise<Loaded> | null, draw: (loaded: Loaded) => unknown) => unknown} */
 const later = (references, draw) =>
-  references
-    ? html`<later-content
-        .content=${references.then((loaded) => (loaded === NONE ? undefined : draw(loaded)))}
-      ></later-content>`
-    : nothing;
+  references ? laterContent(references.then((loaded) => (loaded === NONE ? undefined : draw(loaded)))) : nothing;
 
 /**
  * Shows the link to the target of a value, if that is a reference.

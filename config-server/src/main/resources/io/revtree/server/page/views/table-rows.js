@@ -24,12 +24,12 @@ const PAGE_MAX = 1000;
  * Reads the nodes that follow a path and meet the conditions.
  * @type {(query: TableQuery, after: string, limit: number) => Promise<Items<FoundItem>>}
  */
-async function readNodes({container, pattern, where, key, rev}, after, limit) {
-  if (!container || where.length) return get('/v1/find', {pattern, where, at: rev, after, limit});
+async function readNodes({container, pattern, where, key, rev, effective}, after, limit) {
+  if (!container || where.length) return get('/v1/find', {pattern, where, at: rev, effective, after, limit});
   const {path} = container;
   const range = {begins: key, after: places.segments(after).at(-1), limit};
   /** @type {Items<ChildItem>} */
-  const {items, next} = await get('/v1/tree', {path, at: rev, etag: 'false', ...range});
+  const {items, next} = await get('/v1/tree', {path, at: rev, effective, etag: 'false', ...range});
   return {items: items.map((item) => ({path: places.child(path, item.key), value: item.value})), next};
 }
 

@@ -10,8 +10,8 @@ let last = {key: '', rev: '', paths: /** @type {Set<string>} */ (new Set())};
  * container without keys, which may have passed to other children.
  * @param {TableQuery} query
  */
-export async function selectionOf({top, pattern, where, key: prefix, status, at, rev}) {
-  const key = JSON.stringify([pattern, where, prefix, status, at]);
+export async function selectionOf({top, pattern, where, key: prefix, status, at, rev, effective}) {
+  const key = JSON.stringify([pattern, where, prefix, status, at, effective]);
   if (last.key !== key) last = {key, rev, paths: new Set()};
   const selection = last;
   const {paths} = selection;

@@ -13,6 +13,7 @@ import {text} from '../widgets/values.js';
 import {childMarks, followMarks, STATUSES} from '../workflows/marks.js';
 import {reconcilersOf} from '../workflows/status.js';
 import {setField} from '../editing/set-field.js';
+import {effectiveIn} from '../layers/value-choice.js';
 import {chooseColumns} from './column-chooser.js';
 import {parseConditions, partsOf} from './search-text.js';
 import {filterForm} from './table-filter.js';
@@ -60,7 +61,7 @@ export async function nodeTable(page, url, source) {
     <node-table .content=${() => html`${tools(page, table)}${rows.length ? grid(table) : nothing}`}></node-table>
     ${rows.length || rest || table.fault ? nothing : noRows(table)}
     ${rest ? html`<p class="pager"><a class="button" href=${href({after: source.container ? places.segments(rest).at(-1) : rest})}>${isCut ? 'Search on' : `Next ${ROWS}`}</a></p>` : nothing}`;
-  return {content, rows, all, isNarrowed: table.isNarrowed};
+  return {content, rows, all, isNarrowed: table.isNarrowed, isRefused: !!table.fault};
 }
 
 /** @typedef {Awaited<ReturnType<typeof load>>} Table */
@@ -75,12 +76,14 @@ async function load(page, url, source) {
   const [key, where, status, sort, after] = ['key', 'where', 'status', 'sort', 'after'].map(
     (name) => url.searchParams.get(name) ?? '',
   );
-  const listing = {key, where, status, column: url.searchParams.getAll('column'), sort};
+  const effective = effectiveIn(url);
+  const listing = {effective, key, where, status, column: url.searchParams.getAll('column'), sort};
   const canSort = count <= SORTED_MAX || !!(key || where || status);
   /** @type {TableQuery} */
   const query = {
     ...source,
     branch: page.branch,
+    effective,
     key,
     status: !at && STATUSES.has(status) ? status : '',
     sort: canSort ? sort : '',
@@ -91,7 +94,7 @@ async function load(page, url, source) {
     query.where = [...source.where, ...parseConditions(where)];
     found = await readPage(query, container && after ? places.child(top, after) : after);
   } catch (problem) {
-    if (!where || !REFUSALS.includes(asProblem(problem).status)) throw problem;
+    if (!(where || effective) || !REFUSALS.includes(asProblem(problem).status)) throw problem;
     found.fault = asProblem(problem).message;
   }
   const {rows} = found;
@@ -105,7 +108,7 @@ async function load(page, url, source) {
   const isUniform = rights.read === 'all' && ['all', 'none'].includes(rights.write);
   const hasKeys = !container || container.fields.some((field) => field.key);
   const offered = candidates(place, rows);
-  const id = JSON.stringify([source.pattern, query.where]);
+  const id = JSON.stringify([source.pattern, query.where, effective]);
   if (rows.length && !defaults.get(id)?.length) {
     const tested = [...offered.keys()].filter((column) =>
       query.where.some((one) => partsOf(one).field === fullName(column)),
@@ -177,7 +180,7 @@ function tools(page, table) {
  * @param {Table} table
  */
 async function download({query, all, selected, columns, isSorted}) {
-  const {top, pattern, where, key, status, rev} = query;
+  const {top, pattern, where, key, status, rev, effective} = query;
   let paths;
   if (selected.size)
     paths = [...new Set([...(all ?? []).map(({path}) => path), ...selected])].filter((path) => selected.has(path));
@@ -185,7 +188,7 @@ async function download({query, all, selected, columns, isSorted}) {
   const body = {pattern, columns: columns.map(fullName), ...(paths ? {paths} : {where})};
   saveFile(
     `${top === '/' ? 'nodes' : places.title(top)}.csv`,
-    await postForFile(withQuery('/v1/table', {at: rev}), body),
+    await postForFile(withQuery('/v1/table', {at: rev, effective}), body),
   );
 }
 

@@ -24,7 +24,7 @@ function marked(value, text) {
   return html`${before.length > 2 * BEFORE ? `…${before.slice(-BEFORE)}` : before}<mark>${match}</mark>${after}`;
 }
 
-/** @typedef {{text: string, path: string, at: string}} TextQuery at is a commit's id, so that all requests search one state */
+/** @typedef {{text: string, path: string, at: string, effective: string}} TextQuery at is a commit's id, so that all requests search one state */
 
 /**
  * The newest search. A return from one of its matches finds it as it was left.

@@ -10,25 +10,25 @@ const LISTS_MAX = 12;
 const NODES_MAX = 8;
 
 /**
- * Returns the containers that are in no other one, the longest first.
+ * Returns the root, and the containers that are in no other one, the longest first.
  * @param {string} at
  */
 export async function topLists(at) {
   /** @type {{path: string, count: number}[]} */
   const lists = [];
+  /** @type {Place} */
+  const root = await get('/v1/schema', {path: '/', at});
   const nodes = ['/'];
   for (const node of nodes) {
     /** @type {Place} */
-    const {children} = await get('/v1/schema', {path: node, at});
+    const {children} = node === '/' ? root : await get('/v1/schema', {path: node, at});
     for (const {name, container, count = 0, set} of children) {
       if (container) lists.push({path: places.child(node, name), count});
       else if (set && nodes.length < NODES_MAX) nodes.push(places.child(node, name));
     }
   }
-  return lists
-    .sort((one, other) => other.count - one.count)
-    .slice(0, LISTS_MAX)
-    .map(({path}) => path);
+  const longest = lists.sort((one, other) => other.count - one.count).slice(0, LISTS_MAX);
+  return {root, lists: longest.map(({path}) => path)};
 }
 
 /**

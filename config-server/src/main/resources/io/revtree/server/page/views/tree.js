@@ -4,6 +4,7 @@ import {labelOf} from '../data/columns.js';
 import {isSealed} from '../data/sealed.js';
 import {get, ifFound, newest} from '../client/api.js';
 import {tagsOf} from '../client/bases.js';
+import {concerning, inheritanceOf} from '../client/inheritance.js';
 import {originsOf} from '../client/origins.js';
 import * as places from '../client/places.js';
 import {hasShifted} from '../client/positions.js';
@@ -18,6 +19,9 @@ import {placeStatus} from '../workflows/targets.js';
 import * as edits from '../editing/edits.js';
 import {form} from '../editing/form.js';
 import {renameForm} from '../editing/rename.js';
+import {heirsOf} from '../layers/heirs.js';
+import {layerList} from '../layers/inherited.js';
+import {effectiveIn} from '../layers/value-choice.js';
 import {container} from './container.js';
 import {fields} from './fields.js';
 import {commitAt, crumbs, past} from './heading.js';
@@ -40,14 +44,12 @@ export async function treeView(page, url, isUpdate) {
   ]);
   /** @type {Seen} */
   const seen = {place, at, commit, head, rights, tags: rights.write === 'none' ? null : await tagsOf(place, head)};
-  return {
-    title: places.title(path),
-    pattern: at ? '' : places.child(path, place.container ? '*' : '**'),
-    commit: head,
-    content: place.container
-      ? await container(page, url, seen)
-      : ((await node(page, url, seen, isUpdate)) ?? (await missing(page, seen))),
-  };
+  // Layers and heirs can be anywhere in the tree.
+  const isWide = place.container ? effectiveIn(url) : place.heir || place.layer;
+  const pattern = at ? '' : isWide ? '/**' : places.child(path, place.container ? '*' : '**');
+  const view = {title: places.title(path), pattern, commit: head};
+  if (place.container) return {...view, content: await container(page, url, seen)};
+  return {...view, ...((await node(page, url, seen, isUpdate)) ?? {content: await missing(page, seen)})};
 }
 
 /**
@@ -56,6 +58,7 @@ export async function treeView(page, url, isUpdate) {
  * @param {URL} url
  * @param {Seen} seen
  * @param {boolean} isUpdate
+ * @returns {Promise<Pick<View, 'content' | 'concerns'> | null>}
  */
 async function node(page, url, seen, isUpdate) {
   const {place, at, commit, head, rights} = seen;
@@ -74,15 +77,16 @@ async function node(page, url, seen, isUpdate) {
   const rightsOf = rights.read === 'all' ? () => rights : await rightsAtEach(page, place.children.map(pathOf));
   const inside = place.children.filter((child) => rightsOf(pathOf(child)).read !== 'none');
   const filled = inside.filter((child) => child.count || child.set);
-  const [pairs, status, marks] = await Promise.all([
+  const [pairs, status, marks, inheritance] = await Promise.all([
     pairsOf(place, log.commits),
     placeStatus(page, seen),
     at ? null : followMarks(page, path, filled.map(pathOf)),
+    inheritanceOf(page, seen, values),
   ]);
 
   const isShifted = commit && (await hasShifted(place, commit.id, head));
   const previous = isUpdate && last.path === path ? last.values : null;
-  last = {path, values};
+  last = {path, values: inheritance.effective};
   const editable = place.fields.filter((field) => !field.key && !field.access);
   const canEdit = !at && covers(rights.write);
   const canRemove = canEdit && place.in_container && (rights.write === 'all' || !filled.length);
@@ -90,6 +94,7 @@ async function node(page, url, seen, isUpdate) {
   const isRenamed = canRename && url.searchParams.has('rename');
   const isEdited = isRenamed || (canEdit && url.searchParams.has('edit'));
   const references = referencesOf(seen);
+  const heirs = place.layer && rights.read !== 'below' && !inheritance.refusal ? heirsOf(seen) : nothing;
   const isPosition = place.in_container && !place.fields.some((field) => field.key);
   const [latest] = log.commits;
   const earlier = pairs.get(latest?.id) && latest.parents[0];
@@ -107,7 +112,7 @@ async function node(page, url, seen, isUpdate) {
     const made = Object.keys(edited).length ? await edits.edit(page, seen, values, edited) : {path};
     return made && places.href(made.path);
   };
-  return html`${crumbs(path, at)}
+  const content = html`${crumbs(path, at)}
     <div class="head">
       <h1 tabindex="-1">
         <bdi>${path === '/' ? (!isSealed(values.name) && values.name) || 'The tree' : places.title(path)}</bdi
@@ -124,7 +129,7 @@ async function node(page, url, seen, isUpdate) {
               ${canRemove ? html`<button class="danger" @click=${page.action(remove)}>Remove</button>` : nothing}`
         }
         ${
-          path === '/' && place.rules && !isEdited
+          path === '/' && (place.rules || place.inheritance) && !isEdited
             ? html`<a class="button" href=${places.link('/violations', {at})}>Check the rules</a>`
             : nothing
         }
@@ -140,21 +145,24 @@ async function node(page, url, seen, isUpdate) {
       </div>
     </div>
     ${past(page, seen, !now)} ${protectionNote(seen)} ${awaitedProposals(page, seen)} ${status}
+    ${layerList(inheritance, at)}
     ${
       isRenamed
         ? renameForm(page, seen)
         : isEdited
-          ? await form(page, url, seen, {fields: editable, values, submit: save})
+          ? await form(page, url, seen, {fields: editable, values, inheritable: inheritance.offers, submit: save})
           : rights.read === 'below'
             ? keyOnly(path)
-            : fields(page, seen, {values, now: isShifted ? null : now, origins, previous, references})
+            : fields(page, seen, {values, inheritance, now: isShifted ? null : now, origins, previous, references})
     }
-    ${children(seen, inside, marks)} ${referrers(references, seen)}
+    ${children(seen, inside, marks)} ${heirs} ${referrers(references, seen)}
     <div class="section">
       <h2>History</h2>
       ${canUndo ? html`<button class="small" @click=${page.action(() => edits.undo(page, path))}>Undo the last change</button>` : nothing}
     </div>
     ${steps(path, log, pairs)}`;
+  const isHeirOnly = place.heir && !place.layer && !inheritance.refusal;
+  return {content, concerns: isHeirOnly ? concerning(path, inheritance.layers) : undefined};
 }
 
 /** @param {string} path */

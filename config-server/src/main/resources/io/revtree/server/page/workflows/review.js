@@ -8,6 +8,7 @@ import {ask} from '../widgets/question.js';
 import {HIDDEN_COMMIT, isHidden, time} from '../widgets/values.js';
 import {schemaChanges} from '../changes/changes.js';
 import {counts, effects} from '../changes/groups.js';
+import {heirChanges} from '../changes/heir-changes.js';
 import {counted} from '../changes/violations.js';
 import {track} from './deadlines.js';
 import {hrefOf, refreshing, stateMark, titleOf} from './proposals.js';
@@ -42,7 +43,7 @@ export async function reviewView(page, url, isUpdate) {
       <div class="review">
         <section aria-label="The change">
           ${schemaChanges(change.schema_changes)}${summary ? counts(summary) : nothing}${effects(change)}
-          ${commitList(review)}${proposedChange(review)}
+          ${commitList(review)}${proposedChange(review)}${heirChanges(change)}
         </section>
         <section class="panel verdict" aria-label="Review">
           ${proposal.state === 'open' ? html`<h2>${headline(review)}</h2>` : ending(proposal)} ${approvals(review)}
