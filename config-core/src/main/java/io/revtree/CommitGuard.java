@@ -81,7 +81,7 @@ public interface CommitGuard {
          *
          * @param readable the layers that a node may gain
          * @param revealable those of them from which it may newly inherit a secret
-         * @return the path of the layer, which need not exist; null if there is none
+         * @return the path of the layer, which need not exist; empty for an unreadable one that only gives another secret; null if there is none
          */
         default @Nullable String firstGainedLayer(Region readable, Region revealable) {
             return null;

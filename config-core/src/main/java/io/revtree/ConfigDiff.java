@@ -154,6 +154,10 @@ public final class ConfigDiff {
         return new ConfigDiff(states, limits, refused);
     }
 
+    boolean inherits() {
+        return states.schemas.inherits();
+    }
+
     /** See {@link Bridge#forEachHeir}. */
     boolean forEachHeir(Region readable, Consumer<ConfigChange> action) {
         if (!states.schemas.inherits()) {

@@ -132,6 +132,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public boolean inherits(ConfigDiff diff) {
+        return diff.inherits();
+    }
+
+    @Override
     public boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action) {
         return diff.forEachHeir(readable, action);
     }

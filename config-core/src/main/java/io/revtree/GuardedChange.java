@@ -60,7 +60,7 @@ record GuardedChange(
 
     @Override
     public @Nullable String firstGainedLayer(Region readable, Region revealable) {
-        List<LazyPath> found = new ArrayList<>(1);
+        List<String> found = new ArrayList<>(1);
         if (readable != Region.ALL || (secrets != null && revealable != Region.ALL)) {
             trees.forEachHeir(pair -> {
                 EffectiveNode after = found.isEmpty() ? trees.heirAfter(pair.place()) : null;
@@ -71,10 +71,10 @@ record GuardedChange(
                 }
             });
         }
-        return found.isEmpty() ? null : found.get(0).toString();
+        return found.isEmpty() ? null : found.get(0);
     }
 
-    private Stream<LazyPath> gained(
+    private Stream<String> gained(
             @Nullable EffectiveNode before, EffectiveNode after, NodeSet readable, NodeSet revealable) {
         List<LazyPath> known = before == null ? List.of() : before.layers();
         Stream<LazyPath> layers = after.layersOutside(readable).filter(layer -> !known.contains(layer));
@@ -83,6 +83,9 @@ record GuardedChange(
         if (!ofSecrets.isEmpty()) {
             InheritedSecrets.layersOf(secrets, before).forEach(ofSecrets::remove);
         }
-        return Stream.concat(layers, ofSecrets.values().stream());
+        // The author need not know the name of a hidden layer that the heir had before.
+        return Stream.concat(
+                layers.map(LazyPath::toString),
+                ofSecrets.values().stream().map(layer -> layer.isIn(readable) ? layer.toString() : ""));
     }
 }

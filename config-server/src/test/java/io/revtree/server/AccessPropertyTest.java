@@ -120,8 +120,8 @@ class AccessPropertyTest {
             int seed = FIRST_SEED + i;
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
             RandomRules rules = RandomRules.of(random);
-            try (Twin one = new Twin(keys);
-                    Twin other = new Twin(keys)) {
+            try (Twin one = new Twin(keys, seed % 2 == 0);
+                    Twin other = new Twin(keys, seed % 2 == 0)) {
                 List<Twin> twins = List.of(one, other);
                 TwinHistories histories = new TwinHistories(random, rules, twins);
                 histories.write();

@@ -49,7 +49,7 @@ final class DriveCheck {
                     .collectGarbage(false)
                     .registerForAgents(List.of(neighbour), false);
             for (String target : SWITCHES) {
-                Verdict verdict = verdict(rules, target, neighbour);
+                Verdict verdict = verdict(rules, target, neighbour, twin.layers(neighbour));
                 seen.add(verdict);
                 check(twin, target, neighbour, verdict);
             }
@@ -60,12 +60,12 @@ final class DriveCheck {
         return seen;
     }
 
-    private static Verdict verdict(RandomRules rules, String target, String neighbour) {
+    private static Verdict verdict(RandomRules rules, String target, String neighbour, List<String> layers) {
         if (!rules.mayDrive("pull", target)) {
             return Verdict.NOT_DRIVEN;
         } else if (target.equals(neighbour)) {
             return Verdict.DELIVERED;
-        } else if (!rules.mayReadAllOf(neighbour)) {
+        } else if (!rules.mayReadAllOf(neighbour) || !layers.stream().allMatch(rules::mayRead)) {
             return Verdict.NOT_READ;
         }
         return EstateTree.NODES.stream()

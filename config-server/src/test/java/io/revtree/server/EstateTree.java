@@ -22,6 +22,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schema of {@link AccessPropertyTest}, and its trees as maps from the path of a node to its own fields. These maps are the
@@ -34,11 +36,11 @@ final class EstateTree {
 
     private static final String TYPES = """
             Root: note=2 size=3:int sites=4:Site* profiles=5:Profile* settings=6:Settings groups=7:Group*
-            Site: id=1 note=2 size=3:int switches=4:Switch* settings=5:Settings steps=6:Step* links=7:Link*
-            Switch: id=1 note=2 size=3:int profile=4 address=5 password=6 ports=7:Port*
+            Site: id=1 note=2? size=3:int? switches=4:Switch* settings=5:Settings steps=6:Step* links=7:Link*
+            Switch: id=1 note=2? size=3:int? profile=4 address=5 password=6 ports=7:Port*
             Port: number=1:int note=2 size=3:int
             Link: id=1 slot=4:int note=2 size=3:int
-            Profile: id=1 note=2 size=3:int
+            Profile: id=1 note=2? size=3:int?
             Group: id=1 note=2 size=3:int groups=4:Group*
             Settings: note=2 size=3:int
             Step: note=2 size=3:int""";
@@ -67,7 +69,7 @@ final class EstateTree {
 
     private EstateTree() {}
 
-    static Schema schema(Descriptor root, String publicKey) {
+    static Schema schema(Descriptor root, String publicKey, boolean inherits) {
         Schema.Builder schema = Schema.builder(root);
         for (Descriptor type : root.getFile().getMessageTypes()) {
             for (FieldDescriptor field : children(type)) {
@@ -78,6 +80,9 @@ final class EstateTree {
                                 .toArray(String[]::new));
             }
         }
+        if (inherits) {
+            schema.inherits("estate.Switch", "profile", "..");
+        }
         return schema.rules()
                 .refersTo("estate.Switch.profile", "/profiles")
                 .unique("estate.Switch.address")
@@ -86,7 +91,8 @@ final class EstateTree {
                 .build();
     }
 
-    private static Descriptor root(String types) {
+    /** Returns the type Root among some, whose fields are repeated with {@code *} and optional with {@code ?}. */
+    static Descriptor root(String types) {
         FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder()
                 .setName("estate.proto")
                 .setPackage("estate")
@@ -95,7 +101,7 @@ final class EstateTree {
             List<String> words = List.of(line.split(":? ", -1));
             DescriptorProto.Builder type = file.addMessageTypeBuilder().setName(words.get(0));
             for (String word : words.subList(1, words.size())) {
-                String[] parts = word.replace("*", "").split("[=:]", -1);
+                String[] parts = word.replaceAll("[*?]", "").split("[=:]", -1);
                 FieldDescriptorProto.Builder field = type.addFieldBuilder()
                         .setName(parts[0])
                         .setNumber(Integer.parseInt(parts[1]))
@@ -103,6 +109,10 @@ final class EstateTree {
                                 word.endsWith("*")
                                         ? FieldDescriptorProto.Label.LABEL_REPEATED
                                         : FieldDescriptorProto.Label.LABEL_OPTIONAL);
+                if (word.endsWith("?")) {
+                    field.setProto3Optional(true).setOneofIndex(type.getOneofDeclCount());
+                    type.addOneofDeclBuilder().setName("_" + parts[0]);
+                }
                 if (parts.length == 2) {
                     field.setType(FieldDescriptorProto.Type.TYPE_STRING);
                 } else if (parts[2].equals("int")) {
@@ -248,5 +258,30 @@ final class EstateTree {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Returns the layers of a node where switches inherit, weakest first. */
+    static List<String> layers(String path, @Nullable Message node) {
+        if (node == null || !node.getDescriptorForType().getName().equals("Switch")) {
+            return List.of();
+        }
+        String profile = (String) node.getField(node.getDescriptorForType().findFieldByName("profile"));
+        String site = above(above(path));
+        return profile.isEmpty() ? List.of(site) : List.of("/profiles/" + profile, site);
+    }
+
+    /** Returns nodes with their inherited values. */
+    static Map<String, Message> effective(Map<String, Message> nodes) {
+        Map<String, Message> all = new TreeMap<>(nodes);
+        all.replaceAll((path, own) -> {
+            Message.Builder node = own.newBuilderForType();
+            layers(path, own).stream()
+                    .flatMap(layer -> Stream.ofNullable(nodes.get(layer)))
+                    .forEach(layer -> layer.getAllFields()
+                            .forEach((field, value) -> node.setField(
+                                    node.getDescriptorForType().findFieldByName(field.getName()), value)));
+            return node.mergeFrom(own).build();
+        });
+        return all;
     }
 }

@@ -21,7 +21,7 @@ class RenamedContainerTest {
     void aCallerWhoSeesAPartOfTheContainerAddsAndReplacesChildren(@TempDir Path folder) throws IOException {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         RandomRules rules = new RandomRules(List.of(Grant.writing("/sites/b/switches/*")), List.of());
-        try (Twin twin = new Twin(Keyring.generate(folder.resolve("tree.key")))) {
+        try (Twin twin = new Twin(Keyring.generate(folder.resolve("tree.key")), false)) {
             twin.root()
                     .put(
                             "/sites/b",

@@ -98,9 +98,14 @@ final class Twin implements AutoCloseable {
     /** The sealed texts that the test has written. */
     final Set<String> commonSecrets = new HashSet<>();
 
-    Twin(Keyring keys) {
+    /** Whether switches inherit from their profiles and sites, once the schema is upgraded. */
+    final boolean inherits;
+
+    Twin(Keyring keys, boolean inherits) {
+        this.inherits = inherits;
         this.keys = keys;
-        this.root = settings(ConfigRoot.builder(store, EstateTree.schema(EstateTree.EARLIER_ROOT, keys.publicKey())))
+        this.root = settings(
+                        ConfigRoot.builder(store, EstateTree.schema(EstateTree.EARLIER_ROOT, keys.publicKey(), false)))
                 .formatVersion(2)
                 .salt(new byte[16])
                 .create(DynamicMessage.getDefaultInstance(EstateTree.EARLIER_ROOT));
@@ -112,7 +117,7 @@ final class Twin implements AutoCloseable {
 
     void upgradeSchema() {
         root.close();
-        root = settings(ConfigRoot.builder(store, EstateTree.schema(EstateTree.ROOT, keys.publicKey())))
+        root = settings(ConfigRoot.builder(store, EstateTree.schema(EstateTree.ROOT, keys.publicKey(), inherits)))
                 .load();
         root.upgradeSchema("rename two fields");
         noteCommits();
@@ -187,6 +192,16 @@ final class Twin implements AutoCloseable {
 
     SortedMap<String, Message> nodes(CommitId commit) {
         return nodes.computeIfAbsent(commit, id -> EstateTree.nodes(root.at(id.toString())));
+    }
+
+    /** Returns the layers of the nodes at a path of main and below it. */
+    List<String> layers(String top) {
+        return !inherits
+                ? List.of()
+                : EstateTree.nodes(root.head()).entrySet().stream()
+                        .filter(node -> EstateTree.isWithin(node.getKey(), top))
+                        .flatMap(node -> EstateTree.layers(node.getKey(), node.getValue()).stream())
+                        .toList();
     }
 
     /** Sends a request. A watch is read until it has passed the head of its branch. */

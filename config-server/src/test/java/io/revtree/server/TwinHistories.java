@@ -262,6 +262,14 @@ final class TwinHistories {
                 set(own, "password", sealed);
             }
         }
+        String type = own.getDescriptorForType().getName();
+        if (twins.get(0).inherits && List.of("Site", "Switch").contains(type) && random.nextBoolean()) {
+            own.clearField(own.getDescriptorForType().findFieldByName("size"));
+            if (type.equals("Switch")) {
+                own.clearField(own.getDescriptorForType().findFieldByName("note"));
+                set(own, "address", "10.0.1." + counter); // so that the value is still a new one
+            }
+        }
         return own.build();
     }
 
@@ -278,7 +286,12 @@ final class TwinHistories {
                 .start(target -> {
                     boolean isReadable = rules.mayReadAllOf(target.path());
                     if ((target.path().hashCode() + (isReadable ? 0 : salt)) % 2 == 0) {
-                        throw new PermanentFailure(isReadable ? "refused" : MARKER);
+                        throw new PermanentFailure(
+                                isReadable
+                                                && twin.layers(target.path()).stream()
+                                                        .allMatch(rules::mayRead)
+                                        ? "refused"
+                                        : MARKER);
                     }
                 })) {
             long began = System.nanoTime();

@@ -119,6 +119,15 @@ record TwinState(
                     .toList());
         }
         assertThat(nodes).as("the changed nodes of " + branch).allMatch(node -> rules.mayWrite(target, node));
+        if (twin.inherits && branch.equals("main") && !request.names("rollback")) {
+            Map<String, Message> was = twin.nodes(start);
+            Map<String, Message> now = twin.nodes(to.id());
+            now.forEach((path, node) -> assertThat(EstateTree.layers(path, node))
+                    .as("the layers of " + path)
+                    .allMatch(layer -> rules.mayRead(layer)
+                            || EstateTree.layers(path, was.get(path)).contains(layer)));
+            nodes.addAll(changed(EstateTree.effective(was), EstateTree.effective(now)));
+        }
         if (owner == null && !request.names("rollback") && !hasApprovedLanding(after, to)) {
             assertThat(nodes).as("the changed nodes of " + branch).noneMatch(node -> rules.isProtected(branch, node));
         }

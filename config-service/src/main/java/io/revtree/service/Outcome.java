@@ -16,6 +16,7 @@ import io.revtree.service.bind.Bind;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.status.DeadlineStatus;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param reliesOn the waiting commits that had set some of the written values already, so that their rollbacks undo a part of this write
  * @param reach the targets that a dry run would make due, for each reconciler of the branch; none while there are conflicts
  * @param selection the nodes that an edit with conditions has selected; null for other writes
+ * @param heirs the changes of inherited values in a dry run or a review; null if there are none, and while there are conflicts
+ * @param warnings the effects of the write that its author may not have meant, each with its place and remedy
  */
 public record Outcome(
         @Bind(value = LOWER_CASE, name = "outcome", after = "committed")
@@ -55,7 +58,9 @@ public record Outcome(
         @Nullable Proposal proposal,
         @Bind(value = OMIT_EMPTY, after = "deadline") List<DeadlineStatus> reliesOn,
         @Bind(OMIT_EMPTY) List<Reach> reach,
-        @Nullable NodeSelection selection) {
+        @Nullable NodeSelection selection,
+        @Nullable HeirChanges heirs,
+        @Bind(OMIT_EMPTY) List<String> warnings) {
 
     /** The outcome of a write that had nothing to change. */
     public static final Outcome UNCHANGED = new Outcome(
@@ -72,7 +77,9 @@ public record Outcome(
             null,
             List.of(),
             List.of(),
-            null);
+            null,
+            null,
+            List.of());
 
     /** The ways in which a write ends without an exception. */
     public enum Kind {
@@ -100,7 +107,9 @@ public record Outcome(
                 null,
                 List.of(),
                 List.of(),
-                null);
+                null,
+                null,
+                List.of());
     }
 
     /** Returns the outcome of a dry run, with at most so many of its changes. */
@@ -119,7 +128,9 @@ public record Outcome(
                 null,
                 List.of(),
                 List.of(),
-                null);
+                null,
+                null,
+                List.of());
     }
 
     /** Returns whether the branch has moved. JSON says so only if it has not; otherwise it has the members of the commit. */
@@ -138,42 +149,54 @@ public record Outcome(
 
     /** Returns this outcome with another selection of its changes. */
     public Outcome showing(FirstChanges some) {
-        return with(some, undone, result, deadline, proposal, reliesOn, reach, selection);
+        return with(some, undone, result, deadline, proposal, reliesOn, reach, selection, heirs, warnings);
     }
 
     /** Returns this outcome as that of an undo. */
     public Outcome undoing(Commit target) {
-        return with(changes, target, result, deadline, proposal, reliesOn, reach, selection);
+        return with(changes, target, result, deadline, proposal, reliesOn, reach, selection, heirs, warnings);
     }
 
     /** Returns this outcome with the node that the caller asked for. */
     public Outcome leaving(@Nullable Message node) {
-        return with(changes, undone, node, deadline, proposal, reliesOn, reach, selection);
+        return with(changes, undone, node, deadline, proposal, reliesOn, reach, selection, heirs, warnings);
     }
 
     /** Returns this outcome with the state of its commit's deadline. */
     public Outcome waiting(@Nullable DeadlineStatus status) {
-        return with(changes, undone, result, status, proposal, reliesOn, reach, selection);
+        return with(changes, undone, result, status, proposal, reliesOn, reach, selection, heirs, warnings);
     }
 
     /** Returns this outcome with the proposal that it belongs to. */
     public Outcome of(Proposal opened) {
-        return with(changes, undone, result, deadline, opened, reliesOn, reach, selection);
+        return with(changes, undone, result, deadline, opened, reliesOn, reach, selection, heirs, warnings);
     }
 
     /** Returns this outcome with the waiting commits that it relies on. */
     public Outcome relyingOn(List<DeadlineStatus> waiting) {
-        return with(changes, undone, result, deadline, proposal, waiting, reach, selection);
+        return with(changes, undone, result, deadline, proposal, waiting, reach, selection, heirs, warnings);
     }
 
     /** Returns this outcome with the targets that it would make due. */
     public Outcome reaching(List<Reach> targets) {
-        return with(changes, undone, result, deadline, proposal, reliesOn, targets, selection);
+        return with(changes, undone, result, deadline, proposal, reliesOn, targets, selection, heirs, warnings);
     }
 
     /** Returns this outcome with the nodes that its edit has selected. */
     public Outcome selecting(NodeSelection nodes) {
-        return with(changes, undone, result, deadline, proposal, reliesOn, reach, nodes);
+        return with(changes, undone, result, deadline, proposal, reliesOn, reach, nodes, heirs, warnings);
+    }
+
+    /** Returns this outcome with the changes of its heirs. */
+    public Outcome passingOn(@Nullable HeirChanges inherited) {
+        return with(changes, undone, result, deadline, proposal, reliesOn, reach, selection, inherited, warnings);
+    }
+
+    /** Returns this outcome with further warnings. */
+    public Outcome warning(List<String> more) {
+        List<String> all =
+                Stream.concat(warnings.stream(), more.stream()).distinct().toList();
+        return with(changes, undone, result, deadline, proposal, reliesOn, reach, selection, heirs, all);
     }
 
     private Outcome with(
@@ -184,7 +207,9 @@ public record Outcome(
             @Nullable Proposal proposal,
             List<DeadlineStatus> reliesOn,
             List<Reach> reach,
-            @Nullable NodeSelection selection) {
+            @Nullable NodeSelection selection,
+            @Nullable HeirChanges heirs,
+            List<String> warnings) {
         return new Outcome(
                 kind,
                 commit,
@@ -199,6 +224,8 @@ public record Outcome(
                 proposal,
                 reliesOn,
                 reach,
-                selection);
+                selection,
+                heirs,
+                warnings);
     }
 }

@@ -1,8 +1,5 @@
 package io.revtree.service;
 
-import org.jspecify.annotations.Nullable;
-import io.revtree.internal.bridge.Heirs;
-import io.revtree.internal.bridge.Heritage;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
@@ -13,6 +10,8 @@ import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.SecretException;
 import io.revtree.Violations;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One commit of a tree, read by the schema that is stored with it. A depth is a number of levels of children, or -1 for all.

@@ -186,4 +186,9 @@ final class DirectoryInput implements ImportInput {
         return Stream.iterate(ConfigPath.parse(path), at -> !at.isRoot(), ConfigPath::above)
                 .anyMatch(maps::containsKey);
     }
+
+    @Override
+    public Stream<SourceMap> sources() {
+        return maps.values().stream();
+    }
 }

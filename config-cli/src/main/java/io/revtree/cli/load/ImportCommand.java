@@ -32,6 +32,7 @@ import io.revtree.service.text.Text;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.value.Arguments;
 import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -262,6 +263,11 @@ public final class ImportCommand extends CommitCommand {
     @Override
     protected @Nullable SourceLocation locate(Violation violation) {
         return input == null ? null : input.locate(violation);
+    }
+
+    @Override
+    protected Stream<SourceMap> sources() {
+        return input == null ? Stream.empty() : input.sources();
     }
 
     @Override

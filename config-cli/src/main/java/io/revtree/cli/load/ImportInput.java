@@ -6,6 +6,8 @@ import io.revtree.cli.infer.ExtendedSchema;
 import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.service.Outcome;
 import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The input of an import, which becomes one commit. */
@@ -26,4 +28,9 @@ interface ImportInput {
 
     /** Returns whether the last {@link #put} has decided a field of a node, or with {@link FieldPath#NODE} the node's existence. */
     boolean decides(String path, FieldPath field);
+
+    /** Returns the JSON or YAML texts of the last write. */
+    default Stream<SourceMap> sources() {
+        return Stream.empty();
+    }
 }

@@ -14,6 +14,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
+import io.revtree.service.EmptyLists;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
@@ -26,6 +27,7 @@ import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +62,9 @@ public final class SubtreeText implements ImportInput {
     /** Writes the text to a path as an edit of a base, which is merged with the commits since. */
     public Outcome put(String path, String base, TreeConnection tree, WriteOptions options) {
         isMerged = !base.equals(tree.head().commit().id().toString());
-        return put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), options));
+        Outcome outcome =
+                put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), options));
+        return EmptyLists.ofTexts(sources(), outcome, tree.service(), tree.head());
     }
 
     @Override
@@ -110,5 +114,10 @@ public final class SubtreeText implements ImportInput {
     @Override
     public boolean decides(String path, FieldPath field) {
         return ConfigPath.parse(path).startsWith(replaced);
+    }
+
+    @Override
+    public Stream<SourceMap> sources() {
+        return Stream.ofNullable(map);
     }
 }

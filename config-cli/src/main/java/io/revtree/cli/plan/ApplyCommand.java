@@ -20,11 +20,13 @@ import io.revtree.service.request.WriteOptions;
 import io.revtree.service.reversal.Reversals;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,5 +183,10 @@ public final class ApplyCommand extends CommitCommand {
     @Override
     protected @Nullable SourceLocation locate(Conflict conflict) {
         return files == null ? null : files.locate(conflict.path(), conflict.field());
+    }
+
+    @Override
+    protected Stream<SourceMap> sources() {
+        return files == null ? Stream.empty() : files.sources();
     }
 }

@@ -10,12 +10,14 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.Folder;
 import io.revtree.internal.bridge.Reach;
+import io.revtree.service.EmptyLists;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.folder.FolderFiles;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.reversal.Reversals;
+import io.revtree.service.text.Text;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -103,6 +105,9 @@ public final class PlanCommand extends ServiceCommand {
             }
             ExpectOption.tell(id, terminal());
             outcome.reach().forEach(each -> note(SummaryLines.reach(each)));
+            EmptyLists.ofTexts(files.sources(), outcome, tree.service(), tree.head())
+                    .warnings()
+                    .forEach(each -> note(Text.plain(each)));
             FileWarnings.of(files, tree.head().schema()).forEach(this::note);
             Reversals.ofFolder(tree.service(), tree.head(), folder, planned).forEach(this::note);
             print(findings.report(merge.how().prunes()), outcome.reach(), out);

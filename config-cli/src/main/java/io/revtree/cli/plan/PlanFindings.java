@@ -4,6 +4,7 @@ import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.ConflictLines;
+import io.revtree.cli.format.HeirLines;
 import io.revtree.cli.format.ViolationLines;
 import io.revtree.cli.plan.PlanReport.Section;
 import io.revtree.folder.FolderReport;
@@ -54,6 +55,10 @@ final class PlanFindings {
                 "Changes of the schema",
                 outcome.changes().schema().stream().map(each -> Text.plain(each.toString())));
         addChanges(sections, "Changes", outcome.changes().shown());
+        if (outcome.heirs() != null) {
+            sections.add(
+                    new Section("Inherited values", lines -> HeirLines.print(outcome.heirs(), tree.service(), lines)));
+        }
         addChanges(sections, "Drift that stays (from the files to the tree)", report.drift());
         add(
                 sections,

@@ -7,6 +7,7 @@ import io.revtree.ConfigChange;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.cli.format.ConflictLines;
+import io.revtree.cli.format.HeirLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.format.SummaryLines;
@@ -108,6 +109,7 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         Outcome change = review.change();
         SchemaLines.print(change.changes().schema(), out);
         printNodes(review);
+        HeirLines.print(change.heirs(), tree.service(), out::line);
         int conflicts = new ConflictLines(tree.json(), out).print(change.conflicts(), conflict -> null);
         change.violations().forEach(new ViolationLines(out)::print);
         long unshown = change.violationCount() - change.violations().size();

@@ -15,11 +15,13 @@ import io.revtree.cli.confirm.ConfirmedCommit;
 import io.revtree.cli.confirm.DeadlineOptions;
 import io.revtree.cli.confirm.DeliveryNotes;
 import io.revtree.cli.format.DeadlineLines;
+import io.revtree.cli.format.HeirLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.EmptyLists;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.request.Choices;
@@ -30,6 +32,7 @@ import io.revtree.service.text.Text;
 import io.revtree.service.value.FieldAssignment;
 import io.revtree.service.value.FieldCondition;
 import io.revtree.service.value.SourceLocation;
+import io.revtree.service.value.SourceMap;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -166,6 +169,11 @@ public abstract class CommitCommand extends ServiceCommand {
         return List.of();
     }
 
+    /** Returns the texts from which the command has read nodes. */
+    protected Stream<SourceMap> sources() {
+        return Stream.empty();
+    }
+
     /** Returns the remedy for conflicts, as a sentence without a full stop. */
     protected String conflictAdvice() {
         return "Give both sides the same values there, and try again";
@@ -212,6 +220,9 @@ public abstract class CommitCommand extends ServiceCommand {
     private void print(Outcome outcome, TreeConnection tree, Output out) {
         Commit commit = outcome.commit();
         Proposal proposal = outcome.proposal();
+        EmptyLists.ofTexts(sources(), outcome, tree.service(), tree.head())
+                .warnings()
+                .forEach(each -> note(Text.plain(each)));
         if (proposal != null) {
             landed("proposal " + proposal.id() + " is open");
             out.line(Long.toString(proposal.id()));
@@ -242,6 +253,7 @@ public abstract class CommitCommand extends ServiceCommand {
         warnings(preview, tree).forEach(this::note);
         SchemaLines.print(preview.changes().schema(), out);
         preview.changes().shown().forEach(tree.changeLines(out, false)::print);
+        HeirLines.print(preview.heirs(), tree.service(), out::line);
         if (!preview.conflicts().isEmpty()) {
             throw new MergeConflictException(preview.conflicts());
         }

@@ -15,6 +15,7 @@ import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -119,5 +120,10 @@ abstract class FieldsCommand extends WriteCommand {
         return value.isJsonNull()
                 ? yaml != null || format == Format.YAML
                 : value.getAsString().isEmpty();
+    }
+
+    @Override
+    protected final Stream<SourceMap> sources() {
+        return Stream.ofNullable(map);
     }
 }

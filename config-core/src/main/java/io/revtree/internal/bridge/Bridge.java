@@ -202,6 +202,9 @@ public interface Bridge {
     @Nullable
     Heirs heirs(ConfigSnapshot effective, String path);
 
+    /** Returns whether the schema of either side of a difference has inheritance. */
+    boolean inherits(ConfigDiff diff);
+
     /**
      * Passes on the effective change of each heir that a caller may read with all its layers, in path order.
      *

@@ -27,9 +27,10 @@ public final class CommitsResource {
         JsonPart body = JsonBody.read(call, Reply.JSON, Map.of("$.edits", Write.EDITS_MAX));
         body.refuseOthers("message", "base", "require", "edits", "decisions");
         WriteCall write = new WriteCall(call).deciding(body);
-        Write edits = new JsonEdits(call.tree().codecFor(call.head()), call.head()).read(body);
+        JsonEdits reader = new JsonEdits(call.tree().codecFor(call.head()), call.head());
+        Write edits = reader.read(body);
         Preconditions.refuse(call, "give base, the commit that was read, and require for places that must not change");
-        return write.reply(edits, (outcome, reply) -> reply.with(201));
+        return write.readFrom(reader.sources()).reply(edits, (outcome, reply) -> reply.with(201));
     }
 
     public static Reply merge(HttpCall call) {

@@ -6,12 +6,15 @@ import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.http.HttpFault;
 import io.revtree.service.NodeLookup;
+import io.revtree.service.TypedPath;
 import io.revtree.service.request.Condition;
 import io.revtree.service.request.ContentTag;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
+import io.revtree.service.value.SourceMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +24,14 @@ final class JsonEdits {
 
     private final JsonCodec codec;
     private final NodeLookup head;
+    private final boolean inherits;
+    private final List<SourceMap> sources = new ArrayList<>();
 
     /** @param head the state that is edited, whose schema gives the values their types */
     JsonEdits(JsonCodec codec, NodeLookup head) {
         this.codec = codec;
         this.head = head;
+        this.inherits = !head.schema().layers().isEmpty();
     }
 
     Write read(JsonPart body) {
@@ -156,7 +162,18 @@ final class JsonEdits {
     }
 
     private Message value(JsonPart value, String path) {
-        return codec.read(value, head.place(path).type());
+        TypedPath place = head.place(path);
+        Message node = codec.read(value, place.type());
+        if (inherits) {
+            sources.add(
+                    new SourceMap.Source("the body", value, head.schema()).of(place.path(), place.isContainer(), node));
+        }
+        return node;
+    }
+
+    /** Returns the texts of the nodes that were read, if the tree has inheritance. */
+    List<SourceMap> sources() {
+        return sources;
     }
 
     static List<String> texts(@Nullable JsonPart list) {

@@ -1,8 +1,8 @@
 package io.revtree.server.resource;
 
+import io.revtree.PageRequest;
 import io.revtree.internal.bridge.Heirs;
 import io.revtree.internal.bridge.Heritage;
-import io.revtree.PageRequest;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Reply;

@@ -9,6 +9,7 @@ import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.NotAContainerException;
+import io.revtree.Schema;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.server.http.HttpCall;
@@ -26,6 +27,7 @@ import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
 import io.revtree.service.value.SingleFile;
+import io.revtree.service.value.SourceMap;
 import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +71,8 @@ public final class TreeResource {
             throw HttpFault.badRequest(
                     "PUT replaces own fields, or all below with depth=all; there is nothing between");
         }
-        return write(call, new Edit.Put(path, message(call, path, false), depth < 0), depth < 0);
+        SourceMap body = body(call, path, false);
+        return write(call, new Edit.Put(path, body.nodes().get(0), depth < 0), depth < 0, body);
     }
 
     public static Reply patch(HttpCall call) {
@@ -83,7 +86,8 @@ public final class TreeResource {
         if (list != null) {
             return writeValue(call, path, list.with(new FieldPath.Append()), JsonBody.value(call));
         }
-        return write(call, new Edit.Add(path, message(call, path, true), false), true);
+        SourceMap body = body(call, path, true);
+        return write(call, new Edit.Add(path, body.nodes().get(0), false), true, body);
     }
 
     public static Reply remove(HttpCall call) {
@@ -98,7 +102,7 @@ public final class TreeResource {
         return write(call, new Edit.Update(path, new Patch.Value(field, value)), false);
     }
 
-    private static Message message(HttpCall call, String path, boolean inContainer) {
+    private static SourceMap body(HttpCall call, String path, boolean inContainer) {
         TypedPath place = call.head().place(path);
         if (place.isContainer() != inContainer) {
             throw new NotAContainerException(
@@ -107,9 +111,10 @@ public final class TreeResource {
         }
         JsonSource body = JsonBody.value(call);
         boolean isFile = !inContainer && FileForm.hasPlainSpelling(place.type().getFile());
-        return call.tree()
-                .codecFor(call.head())
-                .read(isFile ? SingleFile.asNode(body, call.head().schema(), place.path()) : body, place.type());
+        Schema schema = call.head().schema();
+        JsonSource text = isFile ? SingleFile.asNode(body, schema, place.path()) : body;
+        Message node = call.tree().codecFor(call.head()).read(text, place.type());
+        return new SourceMap.Source("the body", text, schema).of(place.path(), inContainer, node);
     }
 
     /**
@@ -117,14 +122,14 @@ public final class TreeResource {
      *
      * @param isWhole whether the edit concerns everything below its place
      */
-    private static Reply write(HttpCall call, Edit edit, boolean isWhole) {
+    private static Reply write(HttpCall call, Edit edit, boolean isWhole, SourceMap... body) {
         List<Condition> conditions = Preconditions.of(call).onPlace(edit.path(), isWhole);
         boolean isAdded = edit instanceof Edit.Add;
         ConfigPath place = call.head().place(edit.path()).path();
         try {
             Write edits =
                     new Write.Edits(List.of(edit), conditions, call.parameters().text("base"));
-            return new WriteCall(call).deciding(null).reply(edits, (outcome, reply) -> {
+            return new WriteCall(call).deciding(null).readFrom(List.of(body)).reply(edits, (outcome, reply) -> {
                 ConfigPath created;
                 try {
                     created = edit instanceof Edit.Remove ? null : created(outcome, place, isAdded);

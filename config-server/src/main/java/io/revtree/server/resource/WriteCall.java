@@ -9,6 +9,7 @@ import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Problem;
 import io.revtree.server.http.Reply;
+import io.revtree.service.EmptyLists;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
@@ -19,6 +20,7 @@ import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.summary.Summary;
+import io.revtree.service.value.SourceMap;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ final class WriteCall {
     private @Nullable String message;
     private List<Choices.Decision> decisions = List.of();
     private boolean isAlwaysDryRun;
+    private List<SourceMap> sources = List.of();
 
     WriteCall(HttpCall call) {
         this.call = call;
@@ -70,6 +73,12 @@ final class WriteCall {
                 });
     }
 
+    /** Takes the texts from which the nodes of the write were read. */
+    WriteCall readFrom(List<SourceMap> texts) {
+        sources = texts;
+        return this;
+    }
+
     /** Makes the write a dry run, whatever its parameters say. */
     WriteCall previewing() {
         isAlwaysDryRun = true;
@@ -92,7 +101,7 @@ final class WriteCall {
             if (isSummarized) {
                 return summarized(head, write, options);
             }
-            Outcome outcome = head.write(write, options);
+            Outcome outcome = write(head, write, options);
             Reply reply = Reply.object(out -> call.json().members(out, outcome));
             Commit commit = outcome.commit();
             // A proposal has created nothing on the branch yet.
@@ -102,11 +111,16 @@ final class WriteCall {
         });
     }
 
+    private Outcome write(TreeHead head, Write write, WriteOptions options) {
+        return EmptyLists.ofTexts(sources.stream(), head.write(write, options), call.tree(), head);
+    }
+
     private Reply summarized(TreeHead head, Write write, WriteOptions options) {
         if (!options.isDryRun()) {
             throw HttpFault.badRequest("summary describes a change before it is made; give dry_run too");
         }
-        Outcome outcome = head.write(write, options.showing(Math.max(options.changesMax(), ChangeSummary.CHANGES_MAX)));
+        Outcome outcome =
+                write(head, write, options.showing(Math.max(options.changesMax(), ChangeSummary.CHANGES_MAX)));
         FirstChanges changes = outcome.changes();
         ChangeSummary summary = ChangeSummary.of(call.tree(), changes);
         return Reply.object(out -> {

@@ -1,7 +1,5 @@
 package io.revtree.service.client;
 
-import io.revtree.internal.bridge.Heirs;
-import io.revtree.internal.bridge.Heritage;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
@@ -17,6 +15,8 @@ import io.revtree.Reference;
 import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.Violations;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.ChildSummary;
 import io.revtree.service.NodeReader;

@@ -1,12 +1,13 @@
 package io.revtree.service.filter;
 
 import io.revtree.CommitOptions;
+import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** The observer of one write's previews, which adds the reach of the last one to the outcome of a dry run. For one use. */
+/** The observer of one write's previews, which adds the reach and the heirs of the last one to the outcome of a dry run. For one use. */
 public final class ReachProbe {
 
     private final ConfigRoot root;
@@ -23,12 +24,15 @@ public final class ReachProbe {
         return Bridge.CORE.countingReach(root, counter -> last = counter);
     }
 
-    /** Returns an outcome with its reach, if it is the dry run of a state that could land. */
+    /** Returns an outcome with its reach and its heirs, if it is the dry run of a state that could land. */
     public Outcome addTo(Outcome outcome) {
         Bridge.ReachCounter counter = last;
-        return counter == null || outcome.changeId() == null
-                ? outcome
-                : outcome.reaching(counter.count(
-                        filter.permit().readable(), outcome.changes().moves()));
+        if (counter == null || outcome.changeId() == null) {
+            return outcome;
+        }
+        ConfigDiff inheriting = outcome.changes().isEmpty() ? null : counter.diff();
+        return outcome.reaching(counter.count(
+                        filter.permit().readable(), outcome.changes().moves()))
+                .passingOn(inheriting == null ? null : filter.heirs(inheriting));
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.service.filter;
 
+import io.revtree.ChangeKind;
 import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
@@ -10,9 +11,14 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import io.revtree.Region.Extent;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.util.memory.PagedList;
+import io.revtree.service.HeirChanges;
 import io.revtree.service.access.Permit;
+import io.revtree.service.summary.HeirGrouping;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The filter of everything that one caller reads. The service gets each state, difference and commit through it, and core then
@@ -59,6 +65,19 @@ public final class ReadFilter {
     /** Returns the readable changes of a list. */
     public List<ConfigChange> changes(ConfigSnapshot state, List<ConfigChange> all) {
         return hides() ? PagedList.filter(all, change -> mayRead(state, change.path())) : all;
+    }
+
+    /** Returns the changes of the heirs that are readable with their layers, in a tree with inheritance; null if there is nothing to tell. */
+    public @Nullable HeirChanges heirs(ConfigDiff whole) {
+        HeirGrouping groups = new HeirGrouping(change -> Bridge.leaves(
+                root.schemaOf(Objects.requireNonNull(change.after()).getDescriptorForType()), change));
+        // Whether a hidden heir changes would confirm a guess of its values, so the answer goes by the rights alone.
+        boolean unused = Bridge.CORE.forEachHeir(whole, readable, change -> {
+            if (change.kind() == ChangeKind.UPDATE) {
+                groups.add(change, whole.changesWithin(change.path(), 1));
+            }
+        });
+        return groups.result(!permit.readsAll());
     }
 
     /** Returns whether the caller may read the own fields of a node, or all of a container. */

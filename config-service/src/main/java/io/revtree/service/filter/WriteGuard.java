@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param written the branch that gets the commits; another one only if it belongs to a proposal
  */
 public record WriteGuard(Permit permit, String branch, Passage passage, String written) implements CommitGuard {
+    private static final String HIDDEN = "a part of the tree that it may not read";
 
     /** Creates the guard of a branch that has its own rights. */
     public WriteGuard(Permit permit, String branch, Passage passage) {
@@ -46,21 +47,45 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
         if (change.firstChange(Region.ALL, writable) != null) {
             String path = change.firstChange(permit.readable(), writable);
             throw permit.refusal(
-                    path == null
-                            ? "make this change, which reaches a part of the tree that it may not read"
-                            : "change " + path + " on " + where());
+                    path == null ? "make this change, which reaches " + HIDDEN : "change " + path + " on " + where());
         }
-        if (passage != Passage.DIRECT) {
+        if (permit.isByRules()) {
+            checkLayers(change);
+        }
+        if (passage == Passage.DIRECT) {
+            permit.protections(branch).forEach(each -> checkProtection(change, each.region()));
+        }
+    }
+
+    /** A driver gets all that its target inherits, so the author must be allowed to know that. */
+    private void checkLayers(Change change) {
+        String layer = change.firstGainedLayer(permit.readable(), permit.revealable());
+        if (layer == null) {
             return;
         }
-        for (Permit.Protected each : permit.protections(branch)) {
-            String path = change.firstChange(each.region(), Region.NONE);
-            if (path != null) {
-                throw new RequestException(
-                        RequestException.Reason.PROTECTED,
-                        path + " is protected on branch '" + branch + "'; propose the change for a review");
-            }
+        throw permit.refusal(
+                layer.isEmpty()
+                        ? "let a node inherit a secret from " + HIDDEN
+                        : (mayRead(layer) ? "reveal the secrets of " : "read ") + layer
+                                + ", from which this change lets a node inherit");
+    }
+
+    private void checkProtection(Change change, Region region) {
+        String path = change.firstEffectiveChange(region, Region.NONE);
+        if (path == null) {
+            return;
         }
+        String subject = change.firstChange(region, Region.NONE) != null
+                ? path
+                : (mayRead(path) ? path : "a node in " + WriteResults.HIDDEN) + " inherits this change, and";
+        throw new RequestException(
+                RequestException.Reason.PROTECTED,
+                subject + " is protected on branch '" + branch + "'; propose the change for a review");
+    }
+
+    private boolean mayRead(String path) {
+        return permit.readable() == Region.ALL
+                || permit.allowed(written, path).read().hasPlace();
     }
 
     private String where() {

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  */
 public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
 
-    private static final String HIDDEN = "a part of the tree that you may not read";
+    static final String HIDDEN = "a part of the tree that you may not read";
     private static final String REMEDY = "; ask somebody who may read all of it";
 
     /** The stand-in for all violations at hidden places. */

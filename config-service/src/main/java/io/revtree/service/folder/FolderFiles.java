@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes in the files of a folder, with the way back from a value to its line. Not thread-safe. */
@@ -151,6 +152,12 @@ public final class FolderFiles {
     /** Returns a warning if the nodes have values otherwise than the files. */
     public List<String> alteredValues() {
         return parser.altered.warnings();
+    }
+
+    /** Returns the maps of all files, each of which is made when the stream reaches it. */
+    public Stream<SourceMap> sources() {
+        return nodes.entrySet().stream()
+                .map(node -> parser.map(Objects.requireNonNull(files.get(node.getKey())), node.getValue()));
     }
 
     /** Returns the content of {@code revtree.yaml}. */

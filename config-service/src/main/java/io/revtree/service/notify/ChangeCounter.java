@@ -4,8 +4,11 @@ import io.revtree.ChangeKind;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
 import io.revtree.Region;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.service.Comparison;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,15 +24,26 @@ final class ChangeCounter {
 
     private ChangeCounter() {}
 
-    /** Adds the change between two commits to an event, unless one is pruned. Returns false if the change is known to miss a region. */
+    /** Adds the change between two commits to an event, unless one is pruned. Returns false if the change is known to miss a region, also by inheritance. */
     static boolean describe(ConfigRoot root, String from, String to, Region region, Notification event) {
         try {
             ConfigDiff diff = root.diff(from, to);
             int schemaChanges = diff.schemaChanges().size();
-            if (region != Region.ALL && schemaChanges == 0 && diff.firstChange(region, Region.NONE) == null) {
+            ChangeCounter counter = new ChangeCounter();
+            if (region == Region.ALL || schemaChanges > 0 || diff.firstChange(region, Region.NONE) != null) {
+                counter.addTo(event, diff.within(region)::forEach);
+            } else if (Bridge.CORE.inherits(diff) && diff.effective().firstChange(region, Region.NONE) != null) {
+                ConfigSnapshot state = root.at(to);
+                counter.addTo(
+                        event,
+                        action -> diff.effective().forEach(change -> {
+                            if (region.isChangedAt(state, change.path())) {
+                                action.accept(change);
+                            }
+                        }));
+            } else {
                 return false;
             }
-            new ChangeCounter().addTo(event, diff.within(region));
             event.with("schema_changes", schemaChanges);
         } catch (RevisionNotFoundException e) {
             // The author and the title are still news.
@@ -37,9 +51,9 @@ final class ChangeCounter {
         return true;
     }
 
-    private void addTo(Notification event, ConfigDiff diff) {
+    private void addTo(Notification event, Comparison.Changes changes) {
         try {
-            diff.forEach(this::count);
+            changes.forEach(this::count);
         } catch (CountedEnough e) {
             event.markTruncated();
         }

@@ -39,7 +39,7 @@ final class Approvers {
         this.id = id;
         this.authors = authors;
         this.touched = caller.protections(entry.getInto()).stream()
-                .filter(each -> change.firstChange(each.region(), Region.NONE) != null)
+                .filter(each -> change.firstEffectiveChange(each.region(), Region.NONE) != null)
                 .toList();
     }
 
@@ -74,6 +74,9 @@ final class Approvers {
             return name + " has the role read, and approving needs the role write";
         } else if (change.firstChange(Region.ALL, approver.readable()) != null) {
             return name + " may not read all of the change, as an approver must";
+        } else if (touched.stream()
+                .anyMatch(each -> change.firstEffectiveChange(each.region(), approver.readable()) != null)) {
+            return name + " may not read all protected nodes that inherit the change, as an approver must";
         }
         boolean mayApprove = touched.isEmpty()
                 ? approver.approvable() != Region.NONE && covers(approver, Region.ALL)
@@ -82,7 +85,7 @@ final class Approvers {
     }
 
     private boolean covers(Permit approver, Region paths) {
-        return change.firstChange(paths, approver.approvable()) == null;
+        return change.firstEffectiveChange(paths, approver.approvable()) == null;
     }
 
     /** Returns the reason for which an approval does not count now; null if it counts. */

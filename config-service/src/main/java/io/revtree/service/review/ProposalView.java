@@ -12,6 +12,7 @@ import io.revtree.NodeNotFoundException;
 import io.revtree.Region;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
@@ -163,6 +164,14 @@ record ProposalView(
             public @Nullable String firstChange(Region in, Region notIn) {
                 return diff == null ? null : diff.firstChange(in, notIn);
             }
+
+            @Override
+            public @Nullable String firstEffectiveChange(Region in, Region notIn) {
+                String own = firstChange(in, notIn);
+                return own == null && diff != null && Bridge.CORE.inherits(diff)
+                        ? diff.effective().firstChange(in, notIn)
+                        : own;
+            }
         };
     }
 
@@ -200,7 +209,8 @@ record ProposalView(
                 proposal(status),
                 head,
                 base,
-                changes(filter, changesMax),
+                changes(filter, changesMax)
+                        .passingOn(diff != null && Bridge.CORE.inherits(diff) ? filter.heirs(diff) : null),
                 diff != null && !isAllReadable(),
                 entry.getApprovalsList().stream()
                         .map(each -> approval(each, each.getHasCounted() ? null : "the proposal has ended without it"))

@@ -1,9 +1,5 @@
 package io.revtree.service.root;
 
-import org.jspecify.annotations.Nullable;
-import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.bridge.Heirs;
-import io.revtree.internal.bridge.Heritage;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -23,6 +19,9 @@ import io.revtree.Reference;
 import io.revtree.Region;
 import io.revtree.Schema;
 import io.revtree.Violations;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.ChildSummary;
@@ -46,6 +45,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The reads of one snapshot. Thread-safe. */
 class SnapshotState implements TreeState {

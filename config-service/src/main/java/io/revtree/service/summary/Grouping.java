@@ -91,8 +91,12 @@ final class Grouping {
     }
 
     private Numbered held(Numbered change, @Nullable Message node) {
-        memory.add(ENTRY_BYTES + (node == null ? 0 : 8L * node.getSerializedSize()));
+        memory.add(heapOf(node));
         return change;
+    }
+
+    static long heapOf(@Nullable Message node) {
+        return ENTRY_BYTES + (node == null ? 0 : 8L * node.getSerializedSize());
     }
 
     /** A move to a key that another move vacates has no arrival, and is shown by its single changes. */
@@ -184,7 +188,14 @@ final class Grouping {
     }
 
     private void addEdit(Numbered each, List<ChangedLeaf> leaves) {
-        ConfigChange change = each.change;
+        equalEdits
+                .computeIfAbsent(editOf(each.change, leaves), first -> open(Kind.UPDATE, each))
+                .positions()
+                .add(each.position);
+    }
+
+    /** Returns a digest that equal edits of different nodes share. */
+    static BlobId editOf(ConfigChange change, List<ChangedLeaf> leaves) {
         StringJoiner edit = new StringJoiner("\n");
         edit.add(
                 leaves.isEmpty()
@@ -198,10 +209,7 @@ final class Grouping {
             Stream.of(leaf.before(), leaf.after())
                     .forEach(side -> edit.add(side == null ? "" : side.path() + " " + side.json()));
         }
-        equalEdits
-                .computeIfAbsent(hash(edit.toString()), first -> open(Kind.UPDATE, each))
-                .positions()
-                .add(each.position);
+        return hash(edit.toString());
     }
 
     private ChangeGroup open(Kind kind, Numbered first) {

@@ -30,6 +30,7 @@ public final class SourceMap {
 
     private final Source source;
     private final ConfigPath path;
+    private final List<Message> nodes;
 
     /** Returns the node at the path, for its declaration and the positions of the whole text. */
     private final BiFunction<PathDeclaration, ValuePositions, Part> reader;
@@ -47,13 +48,16 @@ public final class SourceMap {
 
         /** Returns the map of a text that is the node at a canonical path, with everything below it. */
         public SourceMap ofNode(ConfigPath path, Message node) {
-            return new SourceMap(this, path, (place, written) -> new Node(schema, place, node, written));
+            return new SourceMap(this, path, List.of(node), (place, written) -> new Node(schema, place, node, written));
         }
 
         /** Returns the map of a text that lists all children of a container. */
         public SourceMap ofChildren(ConfigPath container, List<Message> children) {
             return new SourceMap(
-                    this, container, (place, written) -> new Container(schema, place, children, written.elements(), 0));
+                    this,
+                    container,
+                    children,
+                    (place, written) -> new Container(schema, place, children, written.elements(), 0));
         }
 
         /**
@@ -65,8 +69,14 @@ public final class SourceMap {
             return new SourceMap(
                     this,
                     container,
+                    List.of(child),
                     (place, written) ->
                             new Container(schema, place, List.of(child), List.of(written), siblings.getAsLong()));
+        }
+
+        /** Returns the map of a text that is the node at a place, or the only child of the container there. */
+        public SourceMap of(ConfigPath place, boolean isContainer, Message node) {
+            return isContainer ? ofAdded(place, node, () -> 0) : ofNode(place, node);
         }
 
         /** Returns the map of a text with some fields of a node. The other fields have no location. */
@@ -74,6 +84,7 @@ public final class SourceMap {
             return new SourceMap(
                     this,
                     path,
+                    List.of(fields),
                     (place, written) -> new Fields(new FieldPositions(NodeValues.of(schema, fields)), written));
         }
 
@@ -87,6 +98,7 @@ public final class SourceMap {
             return new SourceMap(
                     this,
                     path,
+                    List.of(),
                     (unused, written) -> new Value(
                             new FieldPositions(NodeValues.of(schema, place.replacedBy(value))),
                             place.pathByPositions(),
@@ -94,10 +106,29 @@ public final class SourceMap {
         }
     }
 
-    private SourceMap(Source source, ConfigPath path, BiFunction<PathDeclaration, ValuePositions, Part> reader) {
+    private SourceMap(
+            Source source,
+            ConfigPath path,
+            List<Message> nodes,
+            BiFunction<PathDeclaration, ValuePositions, Part> reader) {
         this.source = source;
         this.path = path;
+        this.nodes = nodes;
         this.reader = reader;
+    }
+
+    /** Returns the place of the text: a node, or the container of its nodes. */
+    public ConfigPath path() {
+        return path;
+    }
+
+    /** Returns the top nodes of the text; none for a single value. */
+    public List<Message> nodes() {
+        return nodes;
+    }
+
+    public JsonSource text() {
+        return source.text;
     }
 
     /**

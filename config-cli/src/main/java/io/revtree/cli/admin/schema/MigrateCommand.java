@@ -112,6 +112,7 @@ public final class MigrateCommand extends ServiceCommand {
             }
             change.noteIdle(stored, newer, this::note);
             SchemaOutcome changed = change.end(
+                    tree.service(),
                     () -> request(tree.head(), new SchemaWrite(newer, steps), out),
                     MigrateCommand::remedy,
                     this::landed,

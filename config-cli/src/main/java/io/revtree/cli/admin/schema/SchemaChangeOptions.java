@@ -11,6 +11,7 @@ import io.revtree.cli.command.ExpectOption;
 import io.revtree.cli.command.IgnoreRulesOption;
 import io.revtree.cli.command.KeepViolationsOption;
 import io.revtree.cli.command.KeyFileOption;
+import io.revtree.cli.format.HeirLines;
 import io.revtree.cli.format.ProposalLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.format.ViolationLines;
@@ -25,6 +26,7 @@ import io.revtree.internal.bridge.StoredFiles;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.SchemaOutcome;
+import io.revtree.service.TreeService;
 import io.revtree.service.request.Choices;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
@@ -193,6 +195,7 @@ final class SchemaChangeOptions {
      * @param nextCommand completes a command that the user can type
      */
     SchemaOutcome end(
+            TreeService tree,
             Supplier<SchemaOutcome> change,
             Function<List<Violation>, String> remedy,
             Consumer<String> landed,
@@ -206,6 +209,7 @@ final class SchemaChangeOptions {
             Proposal proposal = outcome.proposal();
             Commit commit = outcome.commit();
             if (isDryRun) {
+                HeirLines.print(outcome.heirs(), tree, out::line);
                 out.flush();
                 checkPreview(changed, terminal);
             } else if (proposal != null) {

@@ -255,6 +255,7 @@ public final class SchemaCommand extends ServiceCommand {
                 change.secrets.noteSensitiveFields(result, this::note);
             }
             SchemaOutcome changed = change.end(
+                    tree.service(),
                     () -> request(tree.head(), newer, result),
                     violations -> sealing.remedy(violations, address() instanceof StoreAddress),
                     this::landed,

@@ -110,9 +110,10 @@ public final class Ledgers implements Reconcilers, Workflow {
     }
 
     private LedgerReport shown(LedgerReport report) {
-        return report.within(
-                visible,
-                () -> branches.open(repository.settings().branch()).head().tree());
+        return report.within(repository, visible, () -> {
+            BranchHead served = branches.open(repository.settings().branch()).head();
+            return new CommitState(repository, served.commit(), served.tree(), 0);
+        });
     }
 
     /** Checks the description of a reconciler, and creates its records unless they exist. */

@@ -8,11 +8,11 @@ import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;
-import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.ledger.LedgerProtos.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +26,13 @@ final class CauseSearch {
     static final int FOUND_MAX = 6;
 
     private final Timeline timeline;
-    private final VisibleTargets visible;
+    private final BiPredicate<String, String> isKnowable;
     private int comparisonsLeft;
 
-    CauseSearch(Timeline timeline, VisibleTargets visible, int comparisons) {
+    CauseSearch(Timeline timeline, BiPredicate<String, String> isKnowable, int comparisons) {
         this.comparisonsLeft = comparisons;
         this.timeline = timeline;
-        this.visible = visible;
+        this.isKnowable = isKnowable;
     }
 
     /** Returns whether no further target should be searched. */
@@ -54,8 +54,9 @@ final class CauseSearch {
                 .map(read -> new Read(read.getRead()))
                 .distinct()
                 .toList();
-        if (!visible.hasWhole(path)
-                || !reads.stream().allMatch(read -> visible.hasWhole(read.path().toString()))) {
+        if (!isKnowable.test(path, path)
+                || !reads.stream()
+                        .allMatch(read -> isKnowable.test(path, read.path().toString()))) {
             return null;
         }
         long head = timeline.head().commit().sequence();

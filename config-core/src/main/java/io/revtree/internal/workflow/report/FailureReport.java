@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +45,19 @@ final class FailureReport {
     private final String name;
     private final Records records;
     private final VisibleTargets visible;
+    private final BiPredicate<String, String> isKnowable;
     private final Timeline timeline;
     private final Map<Kind, Map<String, String>> errors = new EnumMap<>(Kind.class);
     private final Map<String, Long> dueSince = new HashMap<>();
 
-    FailureReport(String name, Records records, VisibleTargets visible, Timeline timeline) {
+    /** @param isKnowable whether the caller may know all that the calls for a target get from a path */
+    FailureReport(
+            String name,
+            Records records,
+            VisibleTargets visible,
+            BiPredicate<String, String> isKnowable,
+            Timeline timeline) {
+        this.isKnowable = isKnowable;
         this.name = name;
         this.records = records;
         this.visible = visible;
@@ -105,7 +114,7 @@ final class FailureReport {
     private FailureGroup traced(Alike group, int comparisons, Function<CommitObject, Commit> shown) {
         List<String> sample = new ArrayList<>(group.kind == Kind.DRIFT ? List.of() : group.paths);
         Collections.shuffle(sample, new Random(0)); // neighbours tend to share their history
-        CauseSearch search = new CauseSearch(timeline, visible, comparisons);
+        CauseSearch search = new CauseSearch(timeline, isKnowable, comparisons);
         Map<CommitObject, Integer> changed = new TreeMap<>(Comparator.comparingLong(CommitObject::sequence));
         Map<Long, Integer> changedFirst = new HashMap<>();
         int examined = 0;

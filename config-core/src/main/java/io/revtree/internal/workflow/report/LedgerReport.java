@@ -14,7 +14,6 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
@@ -64,6 +63,10 @@ public final class LedgerReport {
     private final Map<BlobId, Progress> progress = new ConcurrentHashMap<>();
 
     private final VisibleTargets visible;
+
+    /** Null for a caller who sees all nodes. */
+    private final @Nullable VisibleLayers layers;
+
     private final Map<SetState, LedgerReport> parts = new ConcurrentHashMap<>();
     private volatile @Nullable Totals totals;
     private volatile @Nullable List<FailureGroup> failures;
@@ -80,7 +83,7 @@ public final class LedgerReport {
     /** Takes records that are not edited any more, and either their head or the reason why there is none. */
     public LedgerReport(
             String name, Records records, WaveClock clock, @Nullable CommitState head, @Nullable String problem) {
-        this(name, records, clock, head, problem, VisibleTargets.ALL);
+        this(name, records, clock, head, problem, VisibleTargets.ALL, null);
     }
 
     private LedgerReport(
@@ -89,7 +92,9 @@ public final class LedgerReport {
             WaveClock clock,
             @Nullable CommitState head,
             @Nullable String problem,
-            VisibleTargets visible) {
+            VisibleTargets visible,
+            @Nullable VisibleLayers layers) {
+        this.layers = layers;
         this.visible = visible;
         this.name = name;
         this.records = records;
@@ -101,11 +106,15 @@ public final class LedgerReport {
     /**
      * Returns the report for a caller who sees some nodes.
      *
-     * @param fallback returns the tree by whose schema paths are read if the reconciler has no head
+     * @param fallback returns the state by which paths and layers are read if the reconciler has no head
      */
-    public LedgerReport within(NodeSet nodes, Supplier<Tree> fallback) {
-        SetState root = nodes == NodeSet.ALL ? null : (head == null ? fallback.get() : head.tree()).rootIn(nodes);
-        if (root == null || root.isAll()) {
+    public LedgerReport within(Repository repository, NodeSet nodes, Supplier<CommitState> fallback) {
+        if (nodes == NodeSet.ALL) {
+            return this;
+        }
+        CommitState state = head == null ? fallback.get() : head;
+        SetState root = state.tree().rootIn(nodes);
+        if (root.isAll()) {
             return this;
         }
         if (parts.size() >= PARTS_MAX) {
@@ -119,7 +128,8 @@ public final class LedgerReport {
                         clock,
                         head,
                         problem == null ? null : "it cannot work; an admin sees why",
-                        new VisibleTargets(root)));
+                        new VisibleTargets(root),
+                        new VisibleLayers(repository, state, nodes)));
     }
 
     /** Returns whether the passing of time alone has changed no answer. */
@@ -350,7 +360,7 @@ public final class LedgerReport {
     public List<FailureGroup> failures(Repository repository, Function<CommitObject, Commit> shown) {
         List<FailureGroup> known = failures;
         if (known == null) {
-            known = new FailureReport(name, records, visible, new Timeline(repository, head()))
+            known = new FailureReport(name, records, visible, this::hasWhole, new Timeline(repository, head()))
                     .groups(
                             row -> {
                                 String path = row.path();
@@ -426,15 +436,30 @@ public final class LedgerReport {
             return null;
         } else if (!visible.hasWhole(path)) {
             return "the error is for those who may read all of the target";
+        } else if (!hasLayers(path, path)) {
+            return "the error is for those who may read all layers of the target";
         }
         Stream<String> given = Stream.concat(
                 Stream.of(row.move().from(), row.move().to()).filter(other -> !other.isEmpty()),
                 Stream.ofNullable(call)
                         .flatMap(last -> last.getReadsList().stream())
                         .map(read -> new Read(read.getRead()).path().toString()));
-        return visible.isAll() || given.allMatch(visible::hasWhole)
+        return visible.isAll() || given.allMatch(each -> hasWhole(path, each))
                 ? row.trouble().error()
                 : "the error is for those who may read all that the call has read";
+    }
+
+    /** Returns whether the caller may know all that the calls for a target get from a path. */
+    private boolean hasWhole(String target, String path) {
+        return visible.hasWhole(path) && hasLayers(target, path);
+    }
+
+    private boolean hasLayers(String target, String path) {
+        if (layers == null) {
+            return true;
+        }
+        TargetState pending = records.pending(target);
+        return layers.has(path, records.result(target), pending == null ? 0 : pending.since());
     }
 
     /** Without a head, no target is known to be applied. */
@@ -473,14 +498,14 @@ public final class LedgerReport {
                                 at,
                                 result.hasApplied() ? result.getApplied().getState() : null)
                         .changes().stream()
-                                .filter(change -> visible.has(change.path()))
+                                .filter(change -> visible.has(change.path()) && hasLayers(path, change.path()))
                                 .toList(),
                 Records.appliedReads(result).stream()
                         .filter(read -> !state.isSame(read))
                         .map(read -> new Read(read.getRead()).path())
                         .filter(read -> !read.startsWith(at))
                         .map(ConfigPath::toString)
-                        .filter(visible::hasWhole)
+                        .filter(read -> hasWhole(path, read))
                         .distinct()
                         .toList());
     }

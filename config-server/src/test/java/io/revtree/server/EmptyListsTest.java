@@ -1,0 +1,81 @@
+package io.revtree.server;
+
+import static io.revtree.server.LayeredFleet.COMMIT;
+import static io.revtree.server.LayeredFleet.DRY_RUN;
+import static io.revtree.server.LayeredFleet.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.service.TreeService;
+import io.revtree.service.access.Grant;
+import io.revtree.service.request.Passage;
+import io.revtree.service.request.WriteOptions;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EmptyListsTest {
+    private final LayeredFleet fleet;
+
+    EmptyListsTest(@TempDir Path folder) {
+        fleet = new LayeredFleet(folder);
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    private static final String WARNING =
+            " dns: an empty list or map cannot override, so the node inherits the values of ";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PATCH | /v1/tree/hosts/h1           | {"dns":[]}
+            PUT   | /v1/tree/hosts/h1?field=dns | []
+            PUT   | /v1/tree/hosts/h1           | {"id":"h1","groups":["core"],"dns":[]}
+            POST  | /v1/tree/hosts              | {"id":"n","groups":["core"],"dns":[]}
+            POST  | /v1/commits                 | {"edits":[{"op":"assign","path":"/hosts/*","where":["id=h1"],"value":["dns=[]"]}]}
+            POST  | /v1/commits                 | {"edits":[{"op":"replace","path":"/hosts","value":[{"id":"n","groups":["core"],"dns":[]}]}]}
+            PUT   | /v1/tree/?depth=all         | {"groups":[{"id":"core","dns":["b"]}],"hosts":[{"id":"n","groups":["core"],"dns":[]}]}
+            """)
+    void everyWriteOfAnEmptyListOverInheritedValuesWarns(String method, String path, String body) {
+        String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
+        assertThat(fleet.served.send(method, path, type, body).body())
+                .containsOnlyOnce(WARNING + "/groups/core")
+                .contains("ListValue");
+    }
+
+    @Test
+    void removingTheLastElementWarnsAndNullDoesNot() {
+        fleet.commit("/hosts/h1", "dns[+]=own");
+        assertThat(fleet.write(set("/hosts/h1", "dns=null"), DRY_RUN).warnings())
+                .isEmpty();
+        for (WriteOptions options : List.of(DRY_RUN, COMMIT.by(Passage.PROPOSAL), COMMIT)) {
+            assertThat(fleet.write(set("/hosts/h1", "dns[0]=null"), options).warnings())
+                    .singleElement()
+                    .asString()
+                    .startsWith("/hosts/h1" + WARNING);
+        }
+    }
+
+    @Test
+    void anEmptyListOverNothingIsFine() {
+        assertThat(fleet.commit("/hosts/x", "dns=[]").warnings()).isEmpty();
+        assertThat(fleet.commit("/groups/core", "dns=[]").warnings()).isEmpty();
+    }
+
+    @Test
+    void theWarningDoesNotTellWhatHiddenLayersHave() {
+        TreeService ann = fleet.as("ann", Grant.writing("/hosts/*"));
+        for (String host : List.of("/hosts/h1", "/hosts/x")) {
+            assertThat(ann.head("main").write(set(host, "dns=[]"), COMMIT).warnings())
+                    .singleElement()
+                    .asString()
+                    .startsWith(host + WARNING + "its layers");
+        }
+    }
+}
