@@ -65,7 +65,7 @@ class RemoteState implements TreeState {
     final Answers answers;
     private final Commit commit;
     private final Schema schema;
-private final boolean isEffective;
+    private final boolean isEffective;
 
     /** The origins that the server has marked so far; at most two for each gap in the history. */
     private final Set<Origin> inexact = ConcurrentHashMap.newKeySet();
@@ -239,14 +239,16 @@ private final boolean isEffective;
                         last == null ? search.after() : last.path(),
                         0,
                         false,
-                        false, isEffective)),
+                        false,
+                        isEffective)),
                 page -> answers.read(NodePage.class, page).items());
     }
 
     @Override
     public TextMatches search(TextSearch search, int limit) {
         return connection
-                .call(new SearchText(search.text(), search.path(), commit.id().toString(), search.after(), limit, isEffective))
+                .call(new SearchText(
+                        search.text(), search.path(), commit.id().toString(), search.after(), limit, isEffective))
                 .matches();
     }
 

@@ -118,15 +118,15 @@ class SnapshotState implements TreeState {
 
     @Override
     public @Nullable Heritage heritage(String path) {
-        return place(path).isContainer() ? null : Bridge.CORE.heritage(effective().reading(path), path);
+        return place(path).isContainer()
+                ? null
+                : Bridge.CORE.heritage(effective().reading(path), path);
     }
 
     @Override
     public @Nullable Heirs heirs(String path) {
         return place(path).isContainer() ? null : Bridge.CORE.heirs(effective().reading(path), path);
     }
-
-
 
     @Override
     public ContentTag tag(String path, int depth) {
