@@ -27,8 +27,8 @@ interface View {
   content: unknown;
   /** The places whose changes update the view. */
   pattern?: string;
-  /** Narrows these places: returns whether a change at a path can alter the view. */
-  concerns?: (path: string) => boolean;
+  /** Narrows these places to a subtree and the layers of its top, which no single pattern can name. */
+  focus?: {node: string; layers: string[]};
   /** The commit from which they are watched. */
   commit?: string;
   isFailure?: boolean;

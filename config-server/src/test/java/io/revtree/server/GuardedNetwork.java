@@ -9,10 +9,12 @@ import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
+import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.openqa.selenium.Keys;
 
 /** A small network behind a server with a policy, whose users log in to the page. */
@@ -24,14 +26,18 @@ final class GuardedNetwork implements AutoCloseable {
     private volatile AccessPolicy policy = caller -> List.of();
 
     GuardedNetwork(Path folder) {
-        tokens = new TokenFile(folder.resolve("tokens"));
-        served = new ServedNetwork(
-                ServedNetwork.memory(),
+        this(
+                folder,
                 store -> ConfigRoot.builder(store)
                         .author("Olga")
                         .message("Import the inventory")
-                        .create(network()),
-                builder -> builder.tokens(tokens).access(() -> policy));
+                        .create(network()));
+    }
+
+    GuardedNetwork(Path folder, Function<KvStore, ConfigRoot> tree) {
+        tokens = new TokenFile(folder.resolve("tokens"));
+        served = new ServedNetwork(
+                ServedNetwork.memory(), tree, builder -> builder.tokens(tokens).access(() -> policy));
         root = served.root;
     }
 

@@ -19,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Takes the pictures of the manual. {@code -Drevtree.it.page -Drevtree.pictures=docs/images} renews them there. */
 @Tag("full")
@@ -81,6 +82,17 @@ class PagePicturesIT {
             browser.resize(1100, 945);
             browser.go("/tree/listeners/public");
             take(browser, "nested.png");
+        }
+    }
+
+    @Test
+    void pictureShowsInheritedValues(@TempDir Path folder) throws IOException {
+        try (ServedNetwork fleet = PageFleet.serve(folder);
+                Browser browser = Browser.open(fleet.server)) {
+            browser.resize(1100, 680);
+            browser.go("/tree/hosts/edge-1");
+            browser.find(".target");
+            take(browser, "inherited.png");
         }
     }
 

@@ -194,7 +194,7 @@ async function show({isUpdate = false, scroll} = {}) {
     draw();
   }
   shown = {url, view: next};
-  updates.watch(next.pattern ?? '', next.commit, next.concerns);
+  updates.watch(next.pattern ?? '', next.commit, next.focus);
   if (isUpdate) redraw();
   else draw();
   drafts.restore(entry);

@@ -102,13 +102,3 @@ export const inheritedAt = ({inherited}, steps) =>
     const first = inherited.get(pointerOf(above))?.[0];
     return first?.steps.length === above.length ? [first] : [];
   });
-
-/**
- * Returns a test for the changed paths that can alter a node, the nodes below it, or its layers.
- * @type {(path: string, layers: string[]) => (changed: string) => boolean}
- */
-export const concerning = (path, layers) => (changed) =>
-  isWithin(changed, path) || [path, ...layers].some((one) => isWithin(one, changed));
-
-/** @type {(path: string, top: string) => boolean} */
-const isWithin = (path, top) => top === '/' || `${path}/`.startsWith(`${top}/`);

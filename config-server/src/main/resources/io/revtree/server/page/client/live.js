@@ -1,5 +1,6 @@
 // Live changes of the place that the page shows. Over HTTP/1.1, all windows of a browser share six connections to a server. So
 // they have one stream of events, which passes to the window that was used last, and the other visible ones poll.
+import {toJson} from '../data/json.js';
 import {asProblem, BRANCH, get, ifFound, newest, ROOT, withQuery} from './api.js';
 import * as places from './places.js';
 
@@ -22,12 +23,17 @@ async function mayDiffer(pattern, from, to) {
   return !from || path === '/' || (await ifFound(get('/v1/diff', {from, to, path, limit: 1})))?.change_count !== 0;
 }
 
+/** @type {(path: string, top: string) => boolean} */
+const isWithin = (path, top) => top === '/' || `${path}/`.startsWith(`${top}/`);
+
 /**
- * Returns whether an event lists all changes of its commit, and none of them concerns a view.
- * @type {(commit: Changes, concerns: (path: string) => boolean) => boolean}
+ * Returns whether a commit may alter a node, the nodes below it, or its layers.
+ * @type {(commit: Changes, focus: NonNullable<View['focus']>) => boolean}
  */
-const isUnrelated = ({changes, change_count}, concerns) =>
-  change_count > 0 && changes.length === change_count && !changes.some(({path}) => concerns(path));
+const mayAlter = ({changes, change_count}, {node, layers}) =>
+  !change_count ||
+  changes.length < change_count ||
+  changes.some(({path}) => isWithin(path, node) || [node, ...layers].some((one) => isWithin(one, path)));
 
 /**
  * Returns a watch that calls changed when commits have changed what is watched, and again later if it returns false. It
@@ -45,10 +51,8 @@ export function live(changed, stateChanged) {
    * @type {string | undefined}
    */
   let position;
-  /** @type {View['concerns']} */
-  let concerns;
-  /** The last commit that did not concern the view. */
-  let ignored = '';
+  /** @type {View['focus']} */
+  let focus;
   let turn = 0;
   let timer = 0;
   let outage = 0;
@@ -83,12 +87,6 @@ export function live(changed, stateChanged) {
     }, QUIET_MILLIS);
   }
 
-  /** @param {MessageEvent<string>} event */
-  function committed({data, lastEventId}) {
-    if (concerns && isUnrelated(JSON.parse(data), concerns)) ignored = lastEventId;
-    else update();
-  }
-
   /** Takes the stream, if this window has a use for it. */
   function open() {
     if (stream || !pattern || document.hidden) return;
@@ -97,7 +95,9 @@ export function live(changed, stateChanged) {
     claims.postMessage(null);
     connecting();
     stream = new EventSource(withQuery(`${ROOT}/v1/watch`, {pattern, from: position, branch: BRANCH}));
-    stream.addEventListener('commit', committed);
+    stream.addEventListener('commit', ({data}) => {
+      if (!focus || mayAlter(JSON.parse(data), focus)) update();
+    });
     for (const kind of ['skipped', 'state', 'deleted']) stream.addEventListener(kind, update);
     stream.onopen = () => set('on');
     stream.onerror = () => {
@@ -134,21 +134,17 @@ export function live(changed, stateChanged) {
    * Watches another pattern from a commit on; an empty one ends the watch.
    * @param {string} next
    * @param {string} [from]
-   * @param {View['concerns']} [filter]
+   * @param {View['focus']} [nextFocus]
    */
-  function watchOther(next, from, filter) {
-    // A commit that came while this view was loading has been judged for the view before.
-    const mayBeStale = ignored && ignored !== from;
-    [concerns, ignored] = [filter, ''];
-    if (next === pattern) {
-      if (mayBeStale) update();
+  function watchOther(next, from, nextFocus) {
+    if (next === pattern && toJson(nextFocus) === toJson(focus)) {
       if (stream) position = from;
       return;
     }
     stop();
     clearTimeout(timer);
     clearTimeout(outage);
-    [pattern, position, timer, outage] = [next, from, 0, 0];
+    [pattern, focus, position, timer, outage] = [next, nextFocus, from, 0, 0];
     if (!next) watch.state = 'off';
     else if (watch.state === 'off') watch.state = 'on';
     open();

@@ -138,6 +138,7 @@ async function controlOf(edited) {
  * @param {Field} field
  */
 async function entered(edited, field) {
+  if (isOverride(edited) && !hasInput() && !hasSealed(edited.inherited)) return edited.inherited;
   const value = await valueIn(field, controls()[0]);
   if (value === undefined) return (field.wraps ?? field.type) === 'text' && !field.secret ? '' : undefined;
   if (typeof shownValue(edited) !== 'number' || field.type !== 'number') return value;

@@ -154,6 +154,7 @@ function annotations(page, seen, node, field) {
       text: isSealed(value) ? revealable(page, seen, steps, value) : undefined,
       note: [
         isTop ? valueNow(node, name) : isNested(value) ? nothing : target(seen, node, field, steps),
+        isFolded && inheritance.inherited.has(pointerOf(steps)) ? html`<small>partly inherited</small>` : nothing,
         overrideNote(heir, steps),
       ],
       side: html`<div class="who">${source && (isNamed || !isNested(value)) ? setBy(source) : nothing}</div>

@@ -105,6 +105,11 @@ async function load(page, url, source) {
     rightsAt(page, top),
     selectionOf(query),
   ]);
+  if (effective && found.all) {
+    // A change of a layer can take selected rows out of the filter.
+    const matching = new Set(found.all.map(({path}) => path));
+    for (const path of selected) if (!matching.has(path)) selected.delete(path);
+  }
   const isUniform = rights.read === 'all' && ['all', 'none'].includes(rights.write);
   const hasKeys = !container || container.fields.some((field) => field.key);
   const offered = candidates(place, rows);

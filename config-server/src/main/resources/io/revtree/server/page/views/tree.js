@@ -4,7 +4,7 @@ import {labelOf} from '../data/columns.js';
 import {isSealed} from '../data/sealed.js';
 import {get, ifFound, newest} from '../client/api.js';
 import {tagsOf} from '../client/bases.js';
-import {concerning, inheritanceOf} from '../client/inheritance.js';
+import {inheritanceOf} from '../client/inheritance.js';
 import {originsOf} from '../client/origins.js';
 import * as places from '../client/places.js';
 import {hasShifted} from '../client/positions.js';
@@ -58,7 +58,7 @@ export async function treeView(page, url, isUpdate) {
  * @param {URL} url
  * @param {Seen} seen
  * @param {boolean} isUpdate
- * @returns {Promise<Pick<View, 'content' | 'concerns'> | null>}
+ * @returns {Promise<Pick<View, 'content' | 'focus'> | null>}
  */
 async function node(page, url, seen, isUpdate) {
   const {place, at, commit, head, rights} = seen;
@@ -162,7 +162,7 @@ async function node(page, url, seen, isUpdate) {
     </div>
     ${steps(path, log, pairs)}`;
   const isHeirOnly = place.heir && !place.layer && !inheritance.refusal;
-  return {content, concerns: isHeirOnly ? concerning(path, inheritance.layers) : undefined};
+  return {content, focus: isHeirOnly ? {node: path, layers: inheritance.layers} : undefined};
 }
 
 /** @param {string} path */
