@@ -22,7 +22,7 @@ final class InferShell {
     Result attempt(String line) {
         String[] parts = line.split(" > ", 2);
         Result result = revtree.run(Stream.of(ShownCommand.arguments(parts[0]))
-                .map(word -> word.matches("in|later/\\w+|devices|\\w+\\.(key|proto|desc|csv|yaml)")
+                .map(word -> word.matches("in|later/\\w+|devices|hosts|groups|roles|\\w+\\.(key|proto|desc|csv|yaml)")
                         ? folder.resolve(word).toString()
                         : word)
                 .toArray(String[]::new));
@@ -59,5 +59,10 @@ final class InferShell {
         return JsonParser.parseString(run("revtree export --native " + path
                         + (Files.exists(folder.resolve("net.key")) ? " --reveal --key-file net.key" : ""))
                 .out());
+    }
+
+    /** Returns the native form of an effective node, with its secrets. */
+    JsonElement effective(String path) {
+        return exported(path + " --effective");
     }
 }

@@ -31,6 +31,7 @@ class PackageOrderTest {
             CLI + ".read",
             CLI + ".write",
             CLI + ".draft",
+            CLI + ".layers",
             CLI + ".infer",
             CLI + ".load",
             CLI + ".plan",

@@ -83,18 +83,7 @@ public final class SchemaDraft {
         MessageNames names = new MessageNames(
                 additions.values().stream().flatMap(List::stream).toList(), namesIn(file.getPackage()));
         additions.forEach((type, fields) -> {
-            int last = type.getFields().stream()
-                    .mapToInt(FieldDescriptor::getNumber)
-                    .max()
-                    .orElse(0);
-            // A gap is the last resort, since the owner may have left it on purpose.
-            int[] numbers = IntStream.concat(IntStream.rangeClosed(last + 1, NUMBER_MAX), IntStream.range(1, last))
-                    .filter(number -> isFree(type, number))
-                    .limit(fields.size())
-                    .toArray();
-            if (numbers.length < fields.size()) {
-                throw new CommandFault(type.getFullName() + " has too few numbers for its new fields; reserve fewer");
-            }
+            int[] numbers = freeNumbers(type, fields.size());
             for (int i = 0; i < numbers.length; i++) {
                 add(file, "." + type.getFullName(), fields.get(i), numbers[i], names);
             }
@@ -104,6 +93,47 @@ public final class SchemaDraft {
             messages.put(name, file.addMessageTypeBuilder().setName(names.of(message)));
             for (int i = 0; i < message.fields.size(); i++) {
                 add(file, name, message.fields.get(i), i + 1, names);
+            }
+        }
+    }
+
+    private int[] freeNumbers(Descriptor type, int count) {
+        int last = type.getFields().stream().mapToInt(FieldDescriptor::getNumber).max().orElse(0);
+        // A gap is the last resort, since the owner may have left it on purpose.
+        int[] numbers = IntStream.concat(IntStream.rangeClosed(last + 1, NUMBER_MAX), IntStream.range(1, last))
+                .filter(number -> isFree(type, number))
+                .limit(count)
+                .toArray();
+        if (numbers.length < count) {
+            throw new CommandFault(type.getFullName() + " has too few numbers for its new fields; reserve fewer");
+        }
+        return numbers;
+    }
+
+    /** Adds fields of other messages to a message. Their rules on values stay behind, since a layer may lack what an heir requires. */
+    public void copy(List<FieldDescriptor> originals, Descriptor type) {
+        FileDescriptorProto.Builder file = file(type.getFile());
+        DescriptorProto.Builder message = message("." + type.getFullName());
+        int[] numbers = freeNumbers(type, originals.size());
+        for (int i = 0; i < numbers.length; i++) {
+            FieldDescriptor original = originals.get(i);
+            FieldDescriptorProto.Builder field = message.addFieldBuilder().mergeFrom(field(original).build())
+                    .setNumber(numbers[i]).clearOneofIndex().clearProto3Optional();
+            setOptions(field, optionsWithout(field, StoredFields.VALUE_RULES).build());
+            if (original.isMapField()) {
+                message.addNestedType(original.getMessageType().toProto());
+                field.setTypeName("." + type.getFullName() + "." + original.getMessageType().getName());
+            } else if (!original.isRepeated()) {
+                field.setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL);
+                if (original.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+                    givePresence(file, message, field);
+                }
+            }
+            FieldDescriptor item = StoredFields.item(original);
+            switch (item.getJavaType()) {
+                case MESSAGE -> addImport(file, item.getMessageType().getFile());
+                case ENUM -> addImport(file, item.getEnumType().getFile());
+                default -> {}
             }
         }
     }
@@ -192,7 +222,7 @@ public final class SchemaDraft {
     }
 
     private void addImport(FileDescriptorProto.Builder file, FileDescriptor imported) {
-        if (!file.getDependencyList().contains(imported.getName())) {
+        if (!file.getName().equals(imported.getName()) && !file.getDependencyList().contains(imported.getName())) {
             file.addDependency(imported.getName());
             files.putIfAbsent(imported.getName(), imported.toProto().toBuilder());
         }
@@ -279,15 +309,12 @@ public final class SchemaDraft {
     }
 
     private static <T> void set(FieldDescriptorProto.Builder field, ExtensionLite<FieldOptions, T> option, T value) {
-        UnknownFieldSet others = field.getOptions().getUnknownFields().toBuilder()
-                .clearField(option.getNumber())
-                .build();
-        setOptions(
-                field,
-                field.getOptions().toBuilder()
-                        .setUnknownFields(others)
-                        .setExtension(option, value)
-                        .build());
+        setOptions(field, optionsWithout(field, option.getNumber()).setExtension(option, value).build());
+    }
+
+    private static FieldOptions.Builder optionsWithout(FieldDescriptorProto.Builder field, int option) {
+        UnknownFieldSet others = field.getOptions().getUnknownFields().toBuilder().clearField(option).build();
+        return field.getOptions().toBuilder().setUnknownFields(others);
     }
 
     private static void setOptions(FieldDescriptorProto.Builder field, FieldOptions options) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Questions about the fields of a stored schema, which has its options by number alone. */
 public final class StoredFields {
     /** The number of protovalidate's options for fields and messages. */
-    private static final int VALUE_RULES = 1159;
+    static final int VALUE_RULES = 1159;
 
     private StoredFields() {}
 

@@ -20,6 +20,7 @@ public final class ExtendedSchema {
     private final Schema stored;
     private final FileDescriptorSet files;
     private final List<InferredChild> children;
+private final Map<String, Set<String>> absentLayers;
     private final Map<InferenceNote, Set<String>> notes;
 
     /** The arguments with which {@code infer --extend} gives this schema. */
@@ -31,7 +32,7 @@ public final class ExtendedSchema {
     ExtendedSchema(
             Schema stored,
             FileDescriptorSet files,
-            List<InferredChild> children,
+            List<InferredChild> children, Map<String, Set<String>> absentLayers,
             Map<InferenceNote, Set<String>> notes,
             String arguments,
             String program) {
@@ -39,6 +40,7 @@ public final class ExtendedSchema {
         this.stored = stored;
         this.files = files;
         this.children = children;
+this.absentLayers = absentLayers;
         this.notes = notes;
         this.arguments = arguments;
     }
@@ -109,7 +111,10 @@ public final class ExtendedSchema {
         return children;
     }
 
-    FileDescriptorSet files() {
+    /** Returns the keys of the layers that the input names in a child, but does not have. */
+Set<String> absentLayers(InferredChild child) { return absentLayers.getOrDefault("/" + child.name(), Set.of()); }
+
+FileDescriptorSet files() {
         return files;
     }
 

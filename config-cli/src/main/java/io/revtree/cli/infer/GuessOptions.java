@@ -1,5 +1,8 @@
 package io.revtree.cli.infer;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.function.UnaryOperator;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.InferredType;
@@ -65,6 +68,17 @@ public final class GuessOptions {
         return words;
     }
 
+    /** Makes the options at and below a place hold for another one, with which it shares a new field. */
+    void redirect(DataPlace from, DataPlace to) {
+        Pattern start = Pattern.compile("^" + Pattern.quote(from.path()) + "(?=$|[.\\[=])");
+        UnaryOperator<List<String>> redirected = options -> options.stream()
+                .map(option -> start.matcher(option).replaceFirst(Matcher.quoteReplacement(to.path()))).distinct().toList();
+        maps = redirected.apply(maps);
+        keys = redirected.apply(keys);
+        secrets = redirected.apply(secrets);
+        plain = redirected.apply(plain);
+    }
+
     /** Returns whether the objects at a place are maps. */
     boolean isMap(DataShape shape, DataPlace place) {
         if (shape.has(ValueTrait.COLUMNS)) {
@@ -120,7 +134,7 @@ public final class GuessOptions {
                         place.path() + " is a key, which cannot be secret; give a table another one with " + KEY);
             }
         }
-        return new InferredChild(child.source(), child.name(), child.shape(), true, key);
+        return child.withKey(key);
     }
 
     /** Returns the field that is the merge key of a list: the chosen one, or else the guess. */

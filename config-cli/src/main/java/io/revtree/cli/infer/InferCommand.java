@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.layers.InheritOptions;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.ServiceCommand;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  revtree infer devices links.csv > net.proto",
+"  revtree infer hosts groups --inherits Host=/groups/all,groups > net.proto",
             "  revtree infer --extend devices > extended.proto"
         })
 public final class InferCommand extends ServiceCommand {
@@ -66,6 +68,9 @@ public final class InferCommand extends ServiceCommand {
     @Mixin
     private GuessOptions guesses = new GuessOptions();
 
+@Mixin
+private InheritOptions layers = new InheritOptions();
+
     @Override
     protected void run(Output out) {
         if (path != null && sources.size() > 1) {
@@ -75,7 +80,7 @@ public final class InferCommand extends ServiceCommand {
             throw usage("--descriptor-set needs --extend");
         }
         ExtendedSchema schema = new SchemaExtender(
-                        isExtension ? stored() : SchemaExtender.emptySchema(), guesses, tables, terminal())
+                        isExtension ? stored() : SchemaExtender.emptySchema(), guesses, layers, tables, terminal())
                 .sources(sources, path);
         if (isExtension) {
             Schema unused = schema.schema(); // refuses a mark on a field that cannot be sealed
@@ -125,6 +130,9 @@ public final class InferCommand extends ServiceCommand {
             commands.addAll(schema.migrationCommands(this::onBranch, keyOption()));
         }
         for (InferredChild child : schema.children()) {
+for (String key : schema.absentLayers(child)) {
+commands.add(onBranch("add /" + child.name() + " " + Arguments.quoted(child.key().get(0) + "=" + key)));
+}
             List<String> words = new ArrayList<>(
                     List.of("import", child.source().toString(), path == null ? "/" + child.name() : path));
             if (child.shape().has(ValueTrait.COLUMNS)) {

@@ -1,5 +1,6 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.draft.DataPlace;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -12,4 +13,20 @@ import java.util.List;
  * @param isContainer whether there can be several nodes
  * @param key the members that are the key; none for a single node and for a list
  */
-record InferredChild(Path source, String name, DataShape shape, boolean isContainer, List<String> key) {}
+record InferredChild(Path source, String name, DataShape shape, boolean isContainer, List<String> key) {
+    DataPlace place() {
+        return DataPlace.ofNodes(name, isContainer);
+    }
+
+    InferredChild withKey(List<String> other) {
+        return new InferredChild(source, name, shape, isContainer, other);
+    }
+
+    /** Returns this child with no members but its key. */
+    InferredChild outline() {
+        DataShape keys = new DataShape();
+        keys.traits.addAll(shape.traits);
+        key.forEach(member -> keys.members.put(member, shape.member(member)));
+        return new InferredChild(source, name, keys, isContainer, key);
+    }
+}

@@ -1,5 +1,10 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.layers.LayerReferences;
+import io.revtree.service.table.Cells;
+import com.google.gson.JsonPrimitive;
+import io.revtree.service.table.CsvTable.Row;
+import io.revtree.cli.draft.ChildPaths;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -42,15 +47,17 @@ final class InputScan {
 
     private final ChildPaths stored;
     private final GuessOptions guesses;
+private final LayerReferences references;
     private final DocumentFiles reader;
     private final BiConsumer<InferenceNote, String> notes;
     private final List<InferredChild> children = new ArrayList<>();
     private final Set<String> takenNames = new HashSet<>();
     private final Set<Path> visited = new HashSet<>();
 
-    InputScan(ChildPaths stored, GuessOptions guesses, Terminal terminal, BiConsumer<InferenceNote, String> notes) {
+    InputScan(ChildPaths stored, GuessOptions guesses, LayerReferences references, Terminal terminal, BiConsumer<InferenceNote, String> notes) {
         this.stored = stored;
         this.guesses = guesses;
+this.references = references;
         this.reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
         this.notes = notes;
     }
@@ -123,6 +130,7 @@ final class InputScan {
         AtomicBoolean hasOtherName = new AtomicBoolean();
         reader.readChildren(files, file -> {
             add(file.members(), file.text(), declared, shape);
+references.add(name, file.key(1), file.members());
             JsonElement own = file.members().get(key);
             if (own != null && !(own.isJsonPrimitive() && file.key(1).contains(own.getAsString()))) {
                 hasOtherName.set(true);
@@ -138,7 +146,7 @@ final class InputScan {
     }
 
     /** Returns a new container, whose key is {@code name} if all files or none repeat their name there. */
-    private InferredChild withKey(Path directory, String name, DataShape shape, boolean hasOtherName) {
+    private static InferredChild withKey(Path directory, String name, DataShape shape, boolean hasOtherName) {
         Map<String, DataShape> members = new LinkedHashMap<>(shape.members);
         DataShape named = members.get(KEY);
         Set<String> folded =
@@ -152,11 +160,6 @@ final class InputScan {
         shape.member(key).traits.add(ValueTrait.TEXT);
         shape.members.putAll(members);
         shape.member(key).traits.add(ValueTrait.FILE_NAME);
-        if (shape.member(key).count == 0) {
-            notes.accept(
-                    InferenceNote.ADDED_KEY,
-                    DataPlace.ofNodes(name, true).member(key).path());
-        }
         return new InferredChild(directory, name, shape, true, List.of(key));
     }
 
@@ -181,8 +184,28 @@ final class InputScan {
 
     /** Reads a file by itself: one node, or a list of nodes, which keep their order only without a key. */
     InferredChild document(Path file, JsonSource text, String name) {
-        PathDeclaration declared = stored.find(name);
-        JsonElement value = text.parse();
+JsonElement value = text.parse();
+InferredChild child = document(file, text, value, name);
+if (references.isNeeded()) {
+(value instanceof JsonArray list ? list : List.of(value)).forEach(node -> addReferences(child, node.getAsJsonObject()));
+}
+return child;
+}
+
+private void addReferences(InferredChild child, JsonObject node) {
+references.add(child.name(), guesses.keyed(child).key().stream().map(node::get).filter(JsonPrimitive.class::isInstance).map(JsonElement::getAsString).toList(), node);
+}
+
+private static JsonObject cells(CsvTable table, Row row) {
+JsonObject cells = new JsonObject();
+for (int i = 0; i < table.header().cells().size(); i++) {
+cells.addProperty(Cells.unguarded(table.header().cell(i)), Cells.unguarded(row.cell(i)));
+}
+return cells;
+}
+
+private InferredChild document(Path file, JsonSource text, JsonElement value, String name) {
+PathDeclaration declared = stored.find(name);
         DataShape shape = new DataShape();
         for (JsonElement node : value instanceof JsonArray list ? list : List.of(value)) {
             if (!(node instanceof JsonObject members)) {
@@ -234,6 +257,7 @@ final class InputScan {
         }
         try {
             InferredChild child = new TableShape(table).child(Path.of(file.name()), name);
+if (references.isNeeded()) { table.rows().forEach(row -> addReferences(child, cells(table, row))); }
             if (declared != null) {
                 WiderTypes.ignoreReadableColumns(table, declared.type(), child.shape());
             }

@@ -1,5 +1,8 @@
 package io.revtree.cli.infer;
 
+import io.revtree.cli.layers.LayerReferences;
+import io.revtree.cli.layers.InheritOptions;
+import io.revtree.cli.draft.ChildPaths;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.TableOptions;
@@ -27,19 +30,27 @@ public final class SchemaExtender {
 
     private final Schema stored;
     private final GuessOptions guesses;
-    private final TableOptions tables;
+    private final InheritOptions layers;
+private final LayerReferences references;
+private final TableOptions tables;
     private final ChildPaths paths;
     private final InputScan scan;
     private final Terminal terminal;
     private final Map<InferenceNote, Set<String>> notes = new EnumMap<>(InferenceNote.class);
 
     public SchemaExtender(Schema stored, GuessOptions guesses, TableOptions tables, Terminal terminal) {
+this(stored, guesses, new InheritOptions(), tables, terminal);
+}
+
+SchemaExtender(Schema stored, GuessOptions guesses, InheritOptions layers, TableOptions tables, Terminal terminal) {
+this.layers = layers;
+this.references = new LayerReferences(layers);
         this.stored = stored;
         this.terminal = terminal;
         this.guesses = guesses;
         this.tables = tables;
         this.paths = new ChildPaths(stored);
-        this.scan = new InputScan(paths, guesses, terminal, this::keep);
+        this.scan = new InputScan(paths, guesses, references, terminal, this::keep);
     }
 
     static Schema emptySchema() {
@@ -84,16 +95,17 @@ public final class SchemaExtender {
     }
 
     private ExtendedSchema extended(List<InferredChild> children, List<String> input, @Nullable String path) {
-        FileDescriptorSet files = new SchemaGrowth(stored, guesses, this::keep).filesFor(children);
         String arguments = Stream.of(
                         input,
                         tables.arguments(),
                         path == null ? List.<String>of() : List.of("--at-path", path),
-                        guesses.arguments())
+                        guesses.arguments(), layers.arguments())
                 .flatMap(List::stream)
                 .map(Arguments::quoted)
                 .collect(Collectors.joining(" "));
-        return new ExtendedSchema(stored, files, children, notes, arguments, terminal.command());
+        LayeredGrowth growth = new LayeredGrowth(stored, children, guesses, this::keep);
+FileDescriptorSet files = growth.files(layers, references);
+return new ExtendedSchema(stored, files, growth.children(), growth.absentLayers(), notes, arguments, terminal.command());
     }
 
     private void keep(InferenceNote note, String place) {

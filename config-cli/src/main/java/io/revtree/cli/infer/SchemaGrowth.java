@@ -1,5 +1,8 @@
 package io.revtree.cli.infer;
 
+import java.util.LinkedHashSet;
+import io.revtree.cli.layers.SharedFields;
+import io.revtree.cli.draft.ChildPaths;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -40,9 +43,11 @@ final class SchemaGrowth {
     private final BiConsumer<InferenceNote, String> notes;
     private final SchemaDraft draft;
     private final Set<String> secrets;
+private final SharedFields shared;
 
     private final Map<Descriptor, NewMembers> additions = new LinkedHashMap<>();
     private final Map<FieldDescriptor, FieldUse> uses = new LinkedHashMap<>();
+private final Set<FieldDescriptor> renamedKeys = new HashSet<>();
 
     /** The members and the children for which a stored message has no field. */
     private static final class NewMembers {
@@ -70,6 +75,7 @@ final class SchemaGrowth {
         this.notes = notes;
         this.draft = new SchemaDraft(stored);
         this.secrets = stored.secretFields();
+this.shared = new SharedFields(stored);
     }
 
     /** Returns the stored files with all that some children need. */
@@ -85,7 +91,14 @@ final class SchemaGrowth {
         return draft.files();
     }
 
-    /** Returns whether the schema has the root that {@code infer} writes. That of release 0.4 lacks the options for the native form. */
+    /** Returns the stored files with a new child that has nothing but its key. */
+FileDescriptorSet filesWithOutline(InferredChild child) {
+compareChild(guesses.keyed(child).outline());
+addFields();
+return draft.files();
+}
+
+/** Returns whether the schema has the root that {@code infer} writes. That of release 0.4 lacks the options for the native form. */
     private boolean isInferred() {
         return stored.root().getFullName().equals(SchemaExtender.ROOT) && stored.isDeepMerge();
     }
@@ -97,7 +110,7 @@ final class SchemaGrowth {
 
     private void compareChild(InferredChild child) {
         ChildPaths paths = new ChildPaths(stored);
-        DataPlace place = DataPlace.ofNodes(child.name(), child.isContainer());
+        DataPlace place = child.place();
         LikelySecrets.mark(child.shape(), place);
         PathDeclaration declared = paths.find(child.name());
         if (declared == null) {
@@ -129,11 +142,9 @@ final class SchemaGrowth {
                 && key.getName().matches("name|file_name.*")
                 && !key.getOptions().getUnknownFields().hasField(Options.FILE_NAME_FIELD_NUMBER);
         if (!own.has(ValueTrait.FILE_NAME) && (FileForm.isName(key) || isUnstated)) {
-            Set<String> taken = new HashSet<>(StoredFields.takenNames(key.getContainingType()));
-            nodes.members.keySet().forEach(name -> taken.add(InferredNames.folded(name)));
-            draft.renameKey(key, InferredNames.fileName(taken));
-            notes.accept(InferenceNote.RENAMED_KEY, path + " to " + InferredNames.fileName(taken));
-            // A migration pairs fields by name, so only the next extension can add this one.
+            renameKey(key, nodes, path);
+renamesKeysFor(key.getContainingType(), key.getName(), nodes);
+// A migration pairs fields by name, so only the next extension can add this one.
             nodes.members.remove(key.getName());
         } else if (isUnstated && own.count == 0) {
             draft.set(key, Options.fileName, true);
@@ -143,7 +154,23 @@ final class SchemaGrowth {
         }
     }
 
-    /**
+    private void renameKey(FieldDescriptor key, DataShape nodes, String place) {
+if (renamedKeys.add(key)) {
+Set<String> taken = new HashSet<>(StoredFields.takenNames(key.getContainingType()));
+nodes.members.keySet().forEach(name -> taken.add(InferredNames.folded(name)));
+draft.renameKey(key, InferredNames.fileName(taken));
+notes.accept(InferenceNote.RENAMED_KEY, place + " to " + InferredNames.fileName(taken));
+}
+}
+
+/** Takes the name of a new variable from the added keys of heirs and layers, and returns whether any had it. */
+private boolean renamesKeysFor(Descriptor type, String name, DataShape nodes) {
+List<FieldDescriptor> keys = shared.named(type, name, false).filter(FileForm::isName).toList();
+keys.forEach(key -> renameKey(key, nodes, key.getFullName()));
+return !keys.isEmpty();
+}
+
+/**
      * Compares the objects of one place with their message.
      *
      * @param node the declaration of the objects, if these are nodes
@@ -157,13 +184,15 @@ final class SchemaGrowth {
             guesses.overruleSecret(member, place);
             FieldDescriptor field = StoredFields.named(type, name, areColumns);
             if (field == null) {
-                NewMembers added = newMembers(type);
+if (renamesKeysFor(type, name, shape)) { return; }
+NewMembers added = newMembers(shared.firstOwner(type, name, areColumns));
                 added.shape.traits.addAll(shape.traits);
                 added.shape
                         .members
                         .computeIfAbsent(name, unused -> new DataShape())
                         .merge(member);
-                added.places.putIfAbsent(name, place);
+                DataPlace first = added.places.putIfAbsent(name, place);
+if (first != null && !stored.layers().isEmpty()) { guesses.redirect(place, first); }
                 notes.accept(InferenceNote.NEW_FIELD, place.path());
                 return;
             }
@@ -198,6 +227,7 @@ final class SchemaGrowth {
     private boolean compareField(
             FieldDescriptor field, DataShape shape, DataPlace place, WiderTypes widening, boolean isSecret) {
         FieldUse use = uses.computeIfAbsent(field, unused -> new FieldUse());
+shared.alike(field).forEach(other -> uses.put(other, use));
         InferredType type = InferredType.of(field);
         acceptRepeatedOptions(field, shape, place);
         InferredType wider = widening.of(field, shape);
@@ -206,10 +236,10 @@ final class SchemaGrowth {
             use.misfitPlace = place;
             use.widening = widening;
         }
-        boolean isDecided = StoredFields.isNotSecret(field) && shape.isScalar() && !guesses.namesSecret(place);
+        boolean isDecided = ((StoredFields.isNotSecret(field) && shape.isScalar()) || shared.families().namesLayers(field)) && !guesses.namesSecret(place);
         if (!isSecret && !isDecided) {
             if (guesses.staysPlain(place, wider)) {
-                draft.set(field, Options.notSecret, true);
+                shared.alike(field).forEach(each -> draft.set(each, Options.notSecret, true));
             } else if (shape.hasWithin(ValueTrait.SECRET)) {
                 use.secretPlaces.add(place);
             }
@@ -266,7 +296,7 @@ final class SchemaGrowth {
 
     private List<InferredField> newFields(Descriptor type, SchemaInference inference) {
         NewMembers added = newMembers(type);
-        Set<String> taken = StoredFields.takenNames(type);
+        Set<String> taken = shared.takenNames(type, added.shape.members.keySet());
         List<InferredField> fields = new ArrayList<>(inference.fields(
                 added.shape, name -> Objects.requireNonNull(added.places.get(name)), List.of(), taken));
         for (InferredChild child : added.children) {
@@ -283,7 +313,7 @@ final class SchemaGrowth {
 
     /** Widens and marks stored fields. A mark alone needs the user's decision, since it seals values that others read. */
     private void changeFields() {
-        List<String> undecided = new ArrayList<>();
+        Set<String> undecided = new LinkedHashSet<>();
         uses.forEach((field, use) -> {
             InferredType type = InferredType.of(field);
             List<DataPlace> marked =

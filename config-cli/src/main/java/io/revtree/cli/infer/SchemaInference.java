@@ -79,7 +79,7 @@ final class SchemaInference {
             notes.accept(InferenceNote.KEY, "/" + child.name() + "=" + key);
         }
         child.key().forEach(name -> shape.member(name).traits.remove(ValueTrait.SECRET));
-        InferredType type = message(shape, DataPlace.ofNodes(child.name(), child.isContainer()), child.key());
+        InferredType type = message(shape, child.place(), child.key());
         return new InferredField(
                 child.isContainer() ? type.as(Cardinality.LIST) : type,
                 field,
@@ -148,6 +148,7 @@ final class SchemaInference {
         if (shape.has(ValueTrait.FILE_NAME)) {
             // False is stated too, since an extension marks the keys of release 0.4, which state neither.
             options.setExtension(Options.fileName, shape.count == 0);
+if (shape.count == 0) { notes.accept(InferenceNote.ADDED_KEY, place.path()); }
         }
         if (shape.has(ValueTrait.FILE_CONTENT)) {
             options.setExtension(Options.fileContent, true);

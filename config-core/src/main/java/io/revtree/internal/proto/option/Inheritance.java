@@ -40,6 +40,7 @@ public final class Inheritance {
     private final SortedMap<String, List<String>> layers = new TreeMap<>();
     private final Map<Descriptor, Set<Descriptor>> layerTypes = new LinkedHashMap<>();
     private final List<Pair> pairs = new ArrayList<>();
+    private final Set<String> excluded = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
     public Inheritance(SchemaTypes types, OwnerOptions options) {
@@ -129,20 +130,18 @@ public final class Inheritance {
     }
 
     private void pair(PairCheck check) {
-        Set<String> excluded = new HashSet<>(options.of(OwnerOption.UNIQUE).keySet());
+        excluded.addAll(options.of(OwnerOption.UNIQUE).keySet());
         layers.forEach((heir, names) -> names.forEach(name -> excluded.add(heir + "." + name)));
         types.childFields()
                 .forEach(child -> types.childKey(child)
                         .forEach(key -> excluded.add(child.getMessageType().getFullName() + "." + key)));
-        Predicate<FieldDescriptor> passes =
-                field -> !excluded.contains(field.getFullName()) && !types.isChild(field) && !types.isRealTime(field);
         for (Descriptor heir : layerTypes.keySet()) {
             for (Descriptor layer : allLayerTypes(heir)) {
                 for (FieldDescriptor field : heir.getFields()) {
                     FieldDescriptor other = layer.findFieldByName(field.getName());
                     if (other != null
-                            && passes.test(field)
-                            && passes.test(other)
+                            && passes(field)
+                            && passes(other)
                             && check.admits(field, other, isDeep(heir.getFullName()))) {
                         pairs.add(new Pair(field, other));
                     }
@@ -152,7 +151,13 @@ public final class Inheritance {
         problems.addAll(check.problems());
     }
 
-    private List<Descriptor> allLayerTypes(Descriptor heir) {
+    /** Returns whether a field can be in a pair, unlike keys, unique fields, children and the fields that name layers. */
+    public boolean passes(FieldDescriptor field) {
+        return !excluded.contains(field.getFullName()) && !types.isChild(field) && !types.isRealTime(field);
+    }
+
+    /** Returns the types of an heir's layers, and those of their layers. */
+    public List<Descriptor> allLayerTypes(Descriptor heir) {
         List<Descriptor> all = new ArrayList<>(layerTypes.getOrDefault(heir, Set.of()));
         for (int i = 0; i < all.size(); i++) {
             layerTypes.getOrDefault(all.get(i), Set.of()).stream()

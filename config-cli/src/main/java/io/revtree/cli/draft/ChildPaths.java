@@ -1,4 +1,4 @@
-package io.revtree.cli.infer;
+package io.revtree.cli.draft;
 
 import io.revtree.ConfigPath;
 import io.revtree.Schema;
@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The lookup of the child fields that take the input, in a schema that may lack the last of them. */
-record ChildPaths(Schema schema) {
-    /** Returns a path as {@link InferredChild#name} has it. */
-    String nameOf(String path) {
+public record ChildPaths(Schema schema) {
+    /** Returns a path as the name of its field: without the leading slash, and with {@code *} for keys. */
+    public String nameOf(String path) {
         List<String> segments = new ArrayList<>(ConfigPath.parse(path).segments());
         PathDeclaration at = root();
         for (int i = 0; i < segments.size(); i++) {
@@ -32,24 +32,23 @@ record ChildPaths(Schema schema) {
     }
 
     /** Returns the declaration of a name; null if it is new. */
-    @Nullable
-    PathDeclaration find(String name) {
+    public @Nullable PathDeclaration find(String name) {
         return name.isEmpty() ? root() : parent(name).child(field(name));
     }
 
     /** Returns the declaration of the nodes that have, or get, the field of a name. */
-    PathDeclaration parent(String name) {
+    public PathDeclaration parent(String name) {
         return PathDeclaration.of(
                 schema,
                 ConfigPath.parse("/"
                         + name.substring(0, Math.max(0, name.lastIndexOf('/'))).replace("*", "0")));
     }
 
-    static String field(String name) {
+    public static String field(String name) {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
-    PathDeclaration root() {
+    public PathDeclaration root() {
         return PathDeclaration.of(schema, ConfigPath.parse("/"));
     }
 }
