@@ -1,5 +1,8 @@
 package io.revtree.service;
 
+import org.jspecify.annotations.Nullable;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import io.revtree.Commit;
 import io.revtree.FieldPath;
 import io.revtree.LeafOrigin;
@@ -54,6 +57,20 @@ public interface TreeState extends NodeReader, NodeLookup {
      */
     NodeReader revealing(Unrevealed unrevealed);
 
+    /**
+     * Returns this state with inherited values in its nodes, searches, blames and tags. A read that covers a node with a hidden layer is
+     * refused before its first result. A search that continues after a path is refused when it meets that node.
+     */
+    TreeState effective();
+
+    /** Returns the layers of a node, with the values that they offer; null unless it exists and its type has layers. */
+    @Nullable
+    Heritage heritage(String path);
+
+    /** Returns the nodes that inherit from a node; null if the caller sees none. */
+    @Nullable
+    Heirs heirs(String path);
+
     /** Returns the entity tag of a node or a container, which a {@link Condition} can require. */
     ContentTag tag(String path, int depth);
 
@@ -71,7 +88,7 @@ public interface TreeState extends NodeReader, NodeLookup {
     TextMatches search(TextSearch search, int limit);
 
     /**
-     * Reports all violations of the tree's rules in this state, while they are found. A tree without rules has none.
+     * Reports all violations of the tree's rules in this state, while they are found. A tree without rules or inheritance has none.
      *
      * @param out takes each violation
      */

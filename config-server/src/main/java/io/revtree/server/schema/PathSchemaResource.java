@@ -1,5 +1,6 @@
 package io.revtree.server.schema;
 
+import io.revtree.internal.bridge.Bridge;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -67,6 +68,11 @@ final class PathSchemaResource {
             }
             if (!schema.secretFields().isEmpty()) {
                 out.name("secrets").value(true);
+            }
+            if (!state.schema().layers().isEmpty()) {
+                out.name("inheritance").value(true);
+out.name("heir").value(state.schema().layers().containsKey(declared.type().getFullName()));
+out.name("layer").value(Bridge.isLayer(state.schema(), declared.type()));
             }
             if (hasReferences) {
                 out.name("references").value(true);

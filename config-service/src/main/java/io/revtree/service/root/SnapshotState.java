@@ -1,5 +1,9 @@
 package io.revtree.service.root;
 
+import org.jspecify.annotations.Nullable;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.Heirs;
+import io.revtree.internal.bridge.Heritage;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -58,8 +62,16 @@ class SnapshotState implements TreeState {
         this.filter = filter;
     }
 
+    /** Creates the state with the inherited values of another. */
+    SnapshotState(SnapshotState own) {
+        this.root = own.root;
+        this.snapshot = Bridge.CORE.effective(own.snapshot, own.filter.permit()::refusal);
+        this.codec = own.codec;
+        this.filter = own.filter;
+    }
+
     /** Returns the snapshot for a read of a place, unless the caller may read nothing there. */
-    private ConfigSnapshot reading(String path) {
+    final ConfigSnapshot reading(String path) {
         filter.require(snapshot, path);
         return snapshot;
     }
@@ -96,8 +108,25 @@ class SnapshotState implements TreeState {
 
     @Override
     public NodeReader revealing(Unrevealed unrevealed) {
-        return new RevealingReader(root, snapshot, filter, unrevealed);
+        return new RevealingReader(root, snapshot, filter, unrevealed, false);
     }
+
+    @Override
+    public EffectiveState effective() {
+        return new EffectiveState(this);
+    }
+
+    @Override
+    public @Nullable Heritage heritage(String path) {
+        return place(path).isContainer() ? null : Bridge.CORE.heritage(effective().reading(path), path);
+    }
+
+    @Override
+    public @Nullable Heirs heirs(String path) {
+        return place(path).isContainer() ? null : Bridge.CORE.heirs(effective().reading(path), path);
+    }
+
+
 
     @Override
     public ContentTag tag(String path, int depth) {
