@@ -118,10 +118,11 @@ final class DemoPage {
                 .anyTypes(files)
                 .deepMerge()
                 .rules()
-                .unique(NetworkRules.UNIQUE)
+                .inherits(NetworkRules.HEIR, NetworkRules.LAYERS)
                 .secret(NetworkRules.SECRET)
                 .sealWith(keyring.publicKey());
         NetworkRules.REFERENCES.forEach(builder::refersTo);
+NetworkRules.UNIQUE.forEach(builder::unique);
         Schema schema = builder.build();
         JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
         InstantSource past = () -> Instant.now().minus(age);

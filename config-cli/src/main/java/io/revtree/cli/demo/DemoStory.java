@@ -52,7 +52,8 @@ final class DemoStory {
                 List.of("init", "--schema", files.schema().toString(), "--root", "access.Network", "--rules"));
         NetworkRules.REFERENCES.forEach(
                 (field, container) -> init.addAll(List.of("--refers-to", field + "=" + container)));
-        init.addAll(List.of("--unique", NetworkRules.UNIQUE));
+        NetworkRules.UNIQUE.forEach(field -> init.addAll(List.of("--unique", field)));
+init.addAll(List.of("--inherits", NetworkRules.HEIR + "=" + NetworkRules.LAYERS));
         shell.show(init.toArray(String[]::new));
         shell.show("import", files.inventory().toString(), "-m", "Import the inventory");
         expect("the number of devices", "1000", shell.show("ls", "/devices", "--count"));
@@ -82,8 +83,9 @@ final class DemoStory {
 
     private static void rollBackChange(DemoShell client, DemoServer server) {
         String before = DemoChecks.contentHash(client, "main");
-        client.say("4. One value that 980 devices share does harm. It stops at its canary, and takes itself back.");
-        client.show("set", ADAPTER, HARMFUL, "--dry-run");
+        client.say("4. One value that 980 devices inherit does harm. It stops at its canary, and takes itself back.");
+        client.show("blame", DEVICE, "config", "--effective");
+client.show("set", ADAPTER, HARMFUL, "--dry-run");
         String commit = client.show(
                 "set",
                 ADAPTER,

@@ -1,7 +1,6 @@
 package io.revtree.cli.demo;
 
 import com.google.protobuf.Message;
-import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.reconciler.PermanentFailure;
@@ -24,7 +23,7 @@ final class SimulatedDevices {
     /** The highest VLAN that the devices take. The tree's rules allow more. */
     static final int VLAN_MAX = 4000;
 
-    /** The most retries in an adapter that leave its devices healthy. They accept more. */
+    /** The most retries that leave a device healthy. It accepts more. */
     static final int RETRIES_MAX = 100;
 
     static final String WAVES = "1,10%,100%";
@@ -104,7 +103,7 @@ final class SimulatedDevices {
         if (target.isRemoved()) {
             return;
         }
-        int vlan = (Integer) field(target, "vlan");
+        int vlan = (Integer) field(target.wanted(), "vlan");
         if (vlan > VLAN_MAX) {
             throw new PermanentFailure("simulated device: VLAN " + vlan + " is reserved; choose one up to " + VLAN_MAX);
         }
@@ -122,20 +121,8 @@ final class SimulatedDevices {
         }
     }
 
-    /** Reads the adapter of a device, so that a change of the adapter makes its devices due. */
-    private static int retries(Target<Message> target) {
-        return field(target, "adapter") instanceof String adapter
-                        && !adapter.isEmpty()
-                        && target.view()
-                                        .getField(ConfigPath.format("/adapters/{}", adapter), "config.retries")
-                                        .value()
-                                instanceof Integer retries
-                ? retries
-                : 0;
-    }
+/** Returns the retries of a device, which it inherits from its adapter unless it has a config of its own. */
+private static int retries(Target<Message> target) { return (Integer) field((Message) field(target.wanted(), "config"), "retries"); }
 
-    private static Object field(Target<Message> target, String name) {
-        Message device = target.wanted();
-        return device.getField(device.getDescriptorForType().findFieldByName(name));
-    }
+private static Object field(Message message, String name) { return message.getField(message.getDescriptorForType().findFieldByName(name)); }
 }
