@@ -102,6 +102,7 @@ final class LayeredGrowth {
         // A trial with outlines of all new children tells which of them are heirs or layers.
         schema = new LayerDeclaration(stored, outline(children.stream().filter(this::isNew).toList(), (note, place) -> {}), options, references).schema();
         TypeFamilies families = new TypeFamilies(schema);
+families.check();
         List<InferredChild> related = children.stream().filter(child -> isNew(child) && families.includes(type(child))).toList();
         List<InferredChild> keyed = related.stream().map(child -> withFreeKey(child, families)).toList();
 

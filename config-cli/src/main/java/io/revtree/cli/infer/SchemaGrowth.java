@@ -379,9 +379,8 @@ shared.alike(field).forEach(other -> uses.put(other, use));
                 && shape.itemsOf(wider.cardinality()).canBeUnquoted();
     }
 
-    private static boolean hasRules(FieldDescriptor field) {
-        return StoredFields.within(field).anyMatch(StoredFields::hasRule);
-    }
+    private boolean hasRules(FieldDescriptor field) {
+return shared.families().namesLayers(field) || StoredFields.within(field).anyMatch(StoredFields::hasRule); }
 
     private boolean isSecret(FieldDescriptor field) {
         return secrets.contains(field.getFullName());
