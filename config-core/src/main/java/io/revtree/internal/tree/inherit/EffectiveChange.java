@@ -68,9 +68,6 @@ public record EffectiveChange(
 
     /** Returns the encoded fields of a node's later state that differ from the earlier one. */
     public static byte[] changedFields(NodePair pair) {
-        EncodedFields was = new EncodedFields(pair.ownBefore());
-        EncodedFields now = new EncodedFields(pair.reversed().ownBefore());
-        now.numbers().removeIf(number -> now.get(number).equals(was.get(number)));
-        return now.toByteArray();
+        return EncodedFields.of(pair.reversed().ownBefore()).differingFrom(EncodedFields.of(pair.ownBefore())).toByteArray();
     }
 }

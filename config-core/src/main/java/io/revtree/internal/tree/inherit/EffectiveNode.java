@@ -89,14 +89,14 @@ public final class EffectiveNode {
         return Canonical.encode(
                 type.shape(),
                 chain.fields
-                        .copy()
+                        
                         .overlay(type.descriptor(), own, layering.heir(type).merges())
                         .toByteArray());
     }
 
     /** Returns this node with only the values of its layers. */
     public EffectiveNode withoutOwn() {
-        return new EffectiveNode(layering, place, chain, new EncodedFields());
+        return new EffectiveNode(layering, place, chain, EncodedFields.NONE);
     }
 
     /** Returns all values with their origins, in the order of the node's JSON. */

@@ -76,7 +76,7 @@ public final class EffectiveTree {
     }
 
     private EffectiveNode heir(LazyPath place, Node node) {
-        EncodedFields own = new EncodedFields(node.own());
+        EncodedFields own = EncodedFields.of(node.own());
         List<Object> key = new ArrayList<>();
         boolean isShared = !place.isRoot() && !layering.canBeLayer(place);
         for (LayerSource source : layering.heir(place.type()).sources()) {

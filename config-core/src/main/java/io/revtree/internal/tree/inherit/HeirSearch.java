@@ -48,14 +48,10 @@ final class HeirSearch {
     }
 
     private boolean matters(NodePair pair) {
+        Node before = pair.before();
         Node after = pair.after();
-        if (pair.before() == null || after == null) {
-            return true;
-        }
-        EncodedFields was = new EncodedFields(pair.ownBefore());
-        EncodedFields now = new EncodedFields(after.own());
-        return layering.passed.getOrDefault(pair.place().type(), Set.of()).stream()
-                .anyMatch(number -> !was.get(number).equals(now.get(number)));
+        return before == null || after == null
+                || !layering.passed.getOrDefault(pair.place().type(), Set.of()).stream().allMatch(number -> before.fieldEquals(after, number));
     }
 
     Set<LazyPath> of(LazyPath layer) {

@@ -34,13 +34,13 @@ final class Layer {
         this.place = place;
         this.exists = node != null || member == null || member.in(tree) != null;
         this.own = node == null ? new byte[0] : passing.of(place, layering.withoutUnique(node));
-        this.direct = layering.direct(place, node == null ? new EncodedFields() : new EncodedFields(node.own()));
+        this.direct = layering.direct(place, node == null ? EncodedFields.NONE : EncodedFields.of(node.own()));
     }
 
     Offer offerTo(NodeType heir) {
         return offers.computeIfAbsent(heir, first -> {
             byte[] offered = layering.offer(place.type(), own, heir);
-            return new Offer(new EncodedFields(offered), NestedValue.of(layering.types, heir.parse(offered)));
+            return new Offer(EncodedFields.of(offered), NestedValue.of(layering.types, heir.parse(offered)));
         });
     }
 }

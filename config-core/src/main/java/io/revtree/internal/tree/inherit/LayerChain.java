@@ -1,5 +1,7 @@
 package io.revtree.internal.tree.inherit;
 
+import java.util.function.Predicate;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayDeque;
@@ -26,15 +28,17 @@ final class LayerChain {
     final List<LazyPath> circle = new ArrayList<>();
 
     /** The fields that the layers give together. */
-    final EncodedFields fields = new EncodedFields();
+    final EncodedFields fields;
 
     LayerChain(EffectiveTree tree, LazyPath heir, List<LazyPath> direct) {
         visit(tree, heir, direct, new ArrayDeque<>());
         NodeType type = heir.type();
-        layers.forEach(layer -> fields.overlay(
-                type.descriptor(),
-                layer.offerTo(type).fields(),
-                tree.layering.heir(type).merges()));
+        Predicate<FieldDescriptor> merges = tree.layering.heir(type).merges();
+        EncodedFields all = EncodedFields.NONE;
+        for (Layer layer : layers) {
+            all = all.overlay(type.descriptor(), layer.offerTo(type).fields(), merges);
+        }
+        fields = all;
     }
 
     private void visit(EffectiveTree tree, LazyPath heir, List<LazyPath> places, Deque<LazyPath> way) {

@@ -28,6 +28,7 @@ public final class LazyPath implements Comparable<LazyPath> {
     private final NodeType type;
     private final int depth;
     private @Nullable String path;
+private int hash;
 
     private LazyPath(@Nullable LazyPath parent, @Nullable ChildField field, @Nullable Key key, NodeType type) {
         this.parent = parent;
@@ -203,7 +204,12 @@ public final class LazyPath implements Comparable<LazyPath> {
 
     @Override
     public int hashCode() {
-        return parent == null ? 0 : (31 * parent.hashCode() + field().number()) * 31 + Objects.hashCode(key);
+        int known = hash;
+        if (known == 0 && parent != null) {
+            known = (31 * parent.hashCode() + field().number()) * 31 + Objects.hashCode(key);
+            hash = known;
+        }
+        return known;
     }
 
     /** Returns the path. */
