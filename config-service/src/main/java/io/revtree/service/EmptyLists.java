@@ -1,5 +1,9 @@
 package io.revtree.service;
 
+import io.revtree.internal.bridge.Heirs;
+import java.util.Optional;
+import io.revtree.internal.bridge.Bridge;
+import java.util.HashMap;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -42,13 +46,14 @@ public final class EmptyLists {
     /** The greatest number of nodes whose layers are looked up. */
     public static final int NODES_MAX = 1_000;
 
-    private static final int WARNINGS_MAX = 10;
+    public static final int WARNINGS_MAX = 10;
 
     /** The encoded size of the largest text that is searched, since the search holds all its values in memory. */
     private static final int TEXT_BYTES_MAX = 2 << 20;
 
     private final Schema schema;
     private final Map<String, List<String>> layers;
+private final Map<String, Boolean> paired = new HashMap<>();
 
     /** The fields by the paths of their nodes, with false for those that the author has cleared by null in order to inherit. */
     private final Map<String, Map<String, Boolean>> emptied = new LinkedHashMap<>();
@@ -88,29 +93,50 @@ public final class EmptyLists {
         }
     }
 
-    private static Stream<String> warnings(TreeState state, String path, Map<String, Boolean> fields) {
-        Heritage heritage = heritage(state, path);
+    private Stream<String> warnings(TreeState state, String path, Map<String, Boolean> fields) {
         return fields.entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
-                .flatMap(field -> {
-                    Stream<String> sources = heritage == null
-                            ? Stream.of("its layers")
-                            : heritage.values().stream()
-                                    .filter(value ->
-                                            FieldPath.parse(value.field()).startsWith(FieldPath.parse(field)))
-                                    .map(Heritage.Offered::layer)
-                                    .limit(1);
-                    return sources.map(
-                            layer -> path + " " + field
-                                    + ": an empty list or map cannot override, so the node inherits the values of "
-                                    + layer
-                                    + "; to allow that, give the field the type google.protobuf.ListValue, or Struct for a map");
-                });
+                .flatMap(field -> effect(state, path, field).stream()
+                        .map(effect -> path + " " + field + ": an empty list or map cannot override, so " + effect
+                                + "; to allow that, give the field the type google.protobuf.ListValue, or Struct for a map"));
+    }
+
+    private Optional<String> effect(TreeState state, String path, String field) {
+        Descriptor type = state.place(path).type();
+        Optional<String> own = Optional.empty();
+        if (layers.containsKey(type.getFullName())) {
+            Heritage heritage = heritage(state, path);
+            own = (heritage == null ? Optional.of("its layers") : givers(heritage, field).findFirst()).map(layer -> "the node inherits the values of " + layer);
+        }
+        return own.isPresent() || !canOverride(state, path)
+                ? own
+                : weakerGiver(state, path, field).map(layer -> "its heirs inherit the values of " + layer);
+    }
+
+    /** Returns whether a node can be a layer that comes after others. */
+    static boolean canOverride(TreeState state, String path) {
+        return Bridge.isLayer(state.schema(), state.place(path).type())
+                && state.schema().layers().values().stream().noneMatch(named -> named.get(0).equals(path));
+    }
+
+    /** The first heirs of a layer stand for all. One without heirs may get some. */
+    private static Optional<String> weakerGiver(TreeState state, String layer, String field) {
+        Heirs heirs = state.heirs(layer);
+        return heirs == null
+                ? Optional.of("weaker layers")
+                : heirs.all().paths().stream()
+                        .flatMap(heir -> Stream.ofNullable(heritage(state, heir)))
+                        .flatMap(heritage -> givers(heritage, field).filter(giver -> heritage.layers().indexOf(giver) < heritage.layers().indexOf(layer)))
+                        .findFirst();
+    }
+
+    private static Stream<String> givers(Heritage heritage, String field) {
+        return heritage.values().stream().filter(value -> FieldPath.parse(value.field()).startsWith(FieldPath.parse(field))).map(Heritage.Offered::layer);
     }
 
     /** Returns null if the layers are unknown: they are hidden, or a dry run adds the node. */
-    private static @Nullable Heritage heritage(TreeState state, String path) {
+    static @Nullable Heritage heritage(TreeState state, String path) {
         try {
             return state.heritage(path);
         } catch (RequestException | NodeNotFoundException e) {
@@ -230,8 +256,7 @@ public final class EmptyLists {
     }
 
     private void add(String path, Descriptor type, String field, boolean isEmpty) {
-        List<String> named = layers.get(type.getFullName());
-        if (named != null && !named.contains(field) && emptied.size() < NODES_MAX) {
+        if (paired.computeIfAbsent(type.getFullName() + "." + field.split("\\.", 2)[0], name -> Bridge.isPaired(schema, name)) && emptied.size() < NODES_MAX) {
             emptied.computeIfAbsent(path, unused -> new LinkedHashMap<>()).putIfAbsent(field, isEmpty);
         }
     }

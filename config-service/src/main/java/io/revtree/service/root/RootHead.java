@@ -15,7 +15,6 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
 import io.revtree.FieldPath;
-import io.revtree.FoundNode;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
 import io.revtree.folder.ApplyOptions;
@@ -24,24 +23,20 @@ import io.revtree.folder.FolderReport;
 import io.revtree.folder.PreparedApply;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.service.EmptyLists;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.SchemaOutcome;
 import io.revtree.service.SecretField;
 import io.revtree.service.TreeHead;
-import io.revtree.service.TypedPath;
 import io.revtree.service.filter.FolderRights;
 import io.revtree.service.filter.NamedPaths;
 import io.revtree.service.filter.ReachProbe;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.filter.WriteResults;
-import io.revtree.service.request.Edit;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.SchemaWrite;
-import io.revtree.service.request.Search;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.review.ProposalBranches;
@@ -137,7 +132,7 @@ final class RootHead extends SnapshotState implements TreeHead {
             return new FolderOutcome(
                     reliance(target)
                             .ofFolder(
-                                    warned(reach.addTo(end(apply, options)), lists -> {}),
+                                    new OverrideWarnings(this).addTo(reach.addTo(end(apply, options)), List.of(), null),
                                     folder.patterns(),
                                     apply.report()),
                     apply.report());
@@ -248,25 +243,11 @@ final class RootHead extends SnapshotState implements TreeHead {
     private Outcome write(ConfigBranch target, Write write, WriteOptions options) {
         Deciding choices = new Deciding(root, target, options.choices(), results);
         if (write instanceof Write.Edits edits) {
-            return warned(
-                    edit(target, edits.base(), editRun(edits), choices, options),
-                    lists -> edits.edits().forEach(each -> {
-                        if (each instanceof Edit.Update update) {
-                            TypedPath node = place(update.path());
-                            lists.addPatch(
-                                    update.patch(),
-                                    node.type(),
-                                    () -> List.of(node.path().toString()));
-                        }
-                    }));
+            return new OverrideWarnings(this).addTo(edit(target, edits.base(), editRun(edits), choices, options), edits.edits(), null);
         }
         if (write instanceof Write.Bulk bulk) {
             BulkRun run = new BulkRun(bulk, this);
-            return warned(edit(target, null, run, choices, options).selecting(run.selection()), lists -> {
-                if (bulk.edit() instanceof Edit.Update update) {
-                    lists.addPatch(update.patch(), typeOf(update.path()), () -> firstSelected(bulk));
-                }
-            });
+            return new OverrideWarnings(this).addTo(edit(target, null, run, choices, options).selecting(run.selection()), List.of(bulk.edit()), bulk.where());
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
@@ -295,29 +276,9 @@ final class RootHead extends SnapshotState implements TreeHead {
                 .undoing(undoing.undone());
     }
 
-    /** Adds the warnings about the empty lists in some patches, and in the change itself. */
-    private Outcome warned(Outcome outcome, Consumer<EmptyLists> patches) {
-        Commit made = outcome.commit();
-        return new EmptyLists(snapshot.schema())
-                .warn(
-                        outcome,
-                        this,
-                        id -> new SnapshotState(root, root.at(id), codec, filter),
-                        patches.andThen(lists -> {
-                            List<ConfigChange> changes = made == null
-                                    ? outcome.changes().shown()
-                                    : filter.diff(root.diff(
-                                                    made.id() + "~1", made.id().toString()))
-                                            .changes(EmptyLists.NODES_MAX);
-                            changes.stream().limit(EmptyLists.NODES_MAX).forEach(lists::addChange);
-                        }));
-    }
 
-    private List<String> firstSelected(Write.Bulk bulk) {
-        try (Stream<FoundNode> nodes = find(new Search(bulk.edit().path(), bulk.where(), null))) {
-            return nodes.limit(EmptyLists.NODES_MAX).map(FoundNode::path).toList();
-        }
-    }
+
+
 
     /** Keeps a cherry-pick from copying a message that its author may not read. */
     private ConfigBranch withReadableMessage(ConfigBranch target, String revision) {

@@ -1,0 +1,112 @@
+package io.revtree.service;
+
+import java.util.Map;
+import io.revtree.FieldPath;
+import io.revtree.internal.proto.json.JsonSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import com.google.gson.JsonPrimitive;
+import io.revtree.InvalidPathException;
+import io.revtree.service.value.NodeValues;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.gson.JsonNull;
+import com.google.protobuf.ByteString;
+import io.revtree.ChangeKind;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonArray;
+import io.revtree.ConfigChange;
+import com.google.protobuf.Message;
+import java.util.stream.Stream;
+import com.google.gson.JsonObject;
+import io.revtree.internal.bridge.Heritage;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.Edit;
+/**
+ * The warnings about new own values that hide more of the inherited ones than their writer may expect. An edit sees own values alone, so one
+ * that appends to an inherited list, or sets a part of an inherited message, replaces all of it.
+ *
+ * @param state the state before the write
+ * @param appends whether the write has appended to a list. One that gives a whole list means to replace the inherited one
+ */
+public record HiddenValues(TreeState state, boolean appends) {
+
+    private static final int NAMED_MAX = 5;
+
+    /** Returns whether an edit appends to a list. */
+    public static boolean appends(Edit edit) {
+        return edit instanceof Edit.Update update
+                && ((update.patch() instanceof Patch.Value one && one.field().steps().contains(new FieldPath.Append()))
+                        || (update.patch() instanceof Patch.Assigned assigned && assigned.assignments().stream().anyMatch(each -> each.contains("[+]"))));
+    }
+
+    /** Returns the warnings for one change. There are none for a writer who may not read the layers. */
+    public Stream<String> of(ConfigChange change) {
+        Message before = change.before();
+        Message after = change.after();
+        if (change.kind() != ChangeKind.UPDATE || before == null || after == null || !mayHide(before, after)) {
+            return Stream.empty();
+        }
+        String path = change.path();
+        List<String> own = warnings(path, before, after, offered(path, null), "the node loses ").toList();
+        return own.isEmpty() ? warnings(path, before, after, offeredToHeirs(path), "its heirs lose ") : own.stream();
+    }
+
+    /** Returns the values that a node gets from the layers before one, or for null from all. */
+    private Stream<Heritage.Offered> offered(String heir, @Nullable String layer) {
+        return Stream.ofNullable(EmptyLists.heritage(state, heir))
+                .flatMap(heritage -> heritage.values().stream()
+                        .filter(value -> layer == null || (!value.isOverridden() && heritage.layers().indexOf(value.layer()) < heritage.layers().indexOf(layer))));
+    }
+
+    /** The first heirs of a layer stand for all. */
+    private Stream<Heritage.Offered> offeredToHeirs(String layer) {
+        return Stream.ofNullable(EmptyLists.canOverride(state, layer) ? state.heirs(layer) : null)
+                .flatMap(heirs -> heirs.all().paths().stream())
+                .flatMap(heir -> offered(heir, layer))
+                .distinct();
+    }
+
+    private Stream<String> warnings(String path, Message before, Message after, Stream<Heritage.Offered> values, String loses) {
+        return values.filter(inherited -> valueAt(before, inherited.field()).isJsonNull())
+                .flatMap(inherited -> Stream.ofNullable(effect(inherited, valueAt(after, inherited.field()), loses))
+                        .map(effect -> path + " " + inherited.field() + ": " + effect + ", or inherit again with rm --field"));
+    }
+
+    private static boolean mayHide(Message before, Message after) {
+        Map<FieldDescriptor, Object> earlier = before.getAllFields();
+        return after.getAllFields().entrySet().stream()
+                .filter(field -> !field.getValue().equals(earlier.get(field.getKey())))
+                .map(Map.Entry::getValue)
+                .anyMatch(value -> value instanceof Message || value instanceof List || value.equals("") || value.equals(ByteString.EMPTY));
+    }
+
+    private JsonElement valueAt(Message node, String field) {
+        try {
+            return NodeValues.of(state.schema(), node).at(FieldPath.parse(field)).element();
+        } catch (InvalidPathException otherShape) {
+            return JsonNull.INSTANCE;
+        }
+    }
+
+    private @Nullable String effect(Heritage.Offered offered, JsonElement own, String loses) { JsonElement inherited = own.isJsonNull() ? own : JsonSource.ofJson(offered.json()).parse();
+        if (own.equals(new JsonPrimitive("")) && !own.equals(inherited)) {
+            return "the empty text overrides the value of " + offered.layer() + "; give another value";
+        }
+        List<String> lost = lost("", inherited, own).limit(NAMED_MAX + 1).toList();
+        return lost.isEmpty()
+                ? null
+                : "this overrides the whole value of " + offered.layer() + ", so " + loses
+                        + String.join(", ", lost.subList(0, Math.min(NAMED_MAX, lost.size()))) + (lost.size() > NAMED_MAX ? " and more" : "")
+                        + "; set these too";
+    }
+
+    private Stream<String> lost(String place, JsonElement inherited, @Nullable JsonElement own) {
+        if (inherited instanceof JsonObject theirs && own instanceof JsonObject ours) {
+            return theirs.entrySet().stream()
+                    .flatMap(member -> lost((place.isEmpty() ? "" : place + ".") + member.getKey(), member.getValue(), ours.get(member.getKey())));
+        } else if (appends && inherited instanceof JsonArray theirs && own instanceof JsonArray && !theirs.isEmpty()) {
+            return Stream.of(place.isEmpty() ? "its elements" : "the elements of " + place);
+        }
+        return own == null ? Stream.of(place) : Stream.empty();
+    }
+}
