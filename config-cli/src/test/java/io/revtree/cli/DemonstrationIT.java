@@ -59,7 +59,10 @@ class DemonstrationIT {
                         "! /devices/onu-07-11 vlan = 5000: ",
                         "\tAnna\tMove to the business VLAN",
                         "simulated-devices: 1000 of 1000 applied",
-                        "config --effective\nconfig", "/adapters/onu-g4", "--dry-run", "simulated-devices: 980 targets",
+                        "config --effective\nconfig",
+                        "/adapters/onu-g4",
+                        "--dry-run",
+                        "simulated-devices: 980 targets",
                         " was taken back by commit ",
                         "the check failed",
                         "# Only /devices/onu-01-00 got the change",
@@ -98,8 +101,9 @@ class DemonstrationIT {
             assertThat(get(browser, login.resolve("/v1/reconcilers/simulated-devices/target?path=/devices/onu-01-02")))
                     .contains("applied_commit", "4010");
             assertThat(get(browser, login.resolve("/v1/proposals"))).contains("Move the bakery");
-            assertThat(get(browser, login.resolve("/v1/tree/devices/onu-07-11?effective=true&field=config"))).contains("ERROR");
-assertThat(login.getPort()).isEqualTo(port);
+            assertThat(get(browser, login.resolve("/v1/tree/devices/onu-07-11?effective=true&field=config")))
+                    .contains("ERROR");
+            assertThat(login.getPort()).isEqualTo(port);
             assertThat(lines.readLine()).startsWith("# ");
             HttpRequest asBen = HttpRequest.newBuilder(login.resolve("/v1/caller"))
                     .header("Authorization", "Bearer " + lines.readLine().split("\t", -1)[2])

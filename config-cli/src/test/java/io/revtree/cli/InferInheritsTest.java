@@ -1,15 +1,15 @@
 package io.revtree.cli;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import com.google.gson.JsonParser;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import io.revtree.cli.CommandLineRun.Result;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests for {@code infer --inherits}, and for extensions of a schema with inheritance. */
 class InferInheritsTest {
@@ -39,12 +39,17 @@ class InferInheritsTest {
     @Test
     void eachVariableCanBeSetOnTheHeirAndOnEachLayer() {
         file("groups/web.yaml", "{ntp: {server: x}, log-level: 1, password: Xy7-abc, labels: {a: b}}");
-        file("hosts/b.yaml", "{groups: [], ntp: {poll: 4}, log-level: high, up: true, mtu: 0, password: '{{ other }}'}");
+        file(
+                "hosts/b.yaml",
+                "{groups: [], ntp: {poll: 4}, log-level: high, up: true, mtu: 0, password: '{{ other }}'}");
         Result inferred = shell.adopt(FLEET);
-        assertThat(inferred.out()).contains("(revtree.inherits) = \"/defaults,groups\"", "(revtree.refers_to) = \"/groups\"");
+        assertThat(inferred.out())
+                .contains("(revtree.inherits) = \"/defaults,groups\"", "(revtree.refers_to) = \"/groups\"");
         assertThat(inferred.err()).contains("Host.groups=/groups").doesNotContain("new fields", "not inherited");
         shell.run("revtree set /defaults up=false ntp.poll=1");
-        assertHost("a", "{groups: [web], mtu: 1500, up: false, ntp: {server: x}, log-level: 1, password: Xy7-abc, labels: {a: b}}");
+        assertHost(
+                "a",
+                "{groups: [web], mtu: 1500, up: false, ntp: {server: x}, log-level: 1, password: Xy7-abc, labels: {a: b}}");
         assertHost("b", "{ntp: {poll: 4}, log-level: high, up: true, mtu: 0, password: '{{ other }}'}");
         assertThat(shell.run("revtree infer --extend " + FLEET).err()).contains("the stored schema fits");
         assertThat(shell.run("revtree infer --extend hosts").err()).contains("the stored schema fits");
@@ -62,7 +67,8 @@ class InferInheritsTest {
     void layersMayHaveLayersAndLackFiles() {
         file("groups/all.yaml", "{ntp: {server: x}}");
         file("groups/web.yaml", "{member-of: [all, bare], ntp: {poll: 4}}");
-        Result inferred = shell.adopt("hosts groups --inherits /hosts/*=groups --inherits config.Group=member-of --inherit-deep Host");
+        Result inferred = shell.adopt(
+                "hosts groups --inherits /hosts/*=groups --inherits config.Group=member-of --inherit-deep Host");
         assertThat(inferred.err()).contains("/groups/bare");
         assertHost("a", "{groups: [web], ntp: {server: x, poll: 4}}");
     }
@@ -80,7 +86,9 @@ class InferInheritsTest {
         file("roles/10.yaml", "{up: true}");
         file("hosts/a.yaml", "{role: 10}");
         shell.adopt("hosts roles --inherits Host=role");
-        assertThat(shell.run("revtree export /hosts/a --effective --native --format yaml").out()).contains("role: 10", "up: true");
+        assertThat(shell.run("revtree export /hosts/a --effective --native --format yaml")
+                        .out())
+                .contains("role: 10", "up: true");
     }
 
     @Test
@@ -113,7 +121,8 @@ class InferInheritsTest {
     void aGuessIsOverruledAtAnyPlaceOfAVariable() {
         file("hosts/a.yaml", "{groups: [web], site: {a: 1}, login: {otp: x}}");
         file("groups/web.yaml", "{site: {b: 1}, login: {otp: z}}");
-        assertThat(shell.adopt(FLEET + " --map-at '/groups/* site' --secret '/groups/* login.otp'").out())
+        assertThat(shell.adopt(FLEET + " --map-at '/groups/* site' --secret '/groups/* login.otp'")
+                        .out())
                 .contains("map<string, int32> site", "otp = 1 [(revtree.secret) = true]");
     }
 
@@ -137,7 +146,8 @@ class InferInheritsTest {
     void valuesThatCannotBeInheritedAreListed() {
         file("defaults.yaml", "{groups: [web]}");
         file("groups/web.yaml", "{name: web}");
-        assertThat(shell.adopt(FLEET).err()).contains("/defaults groups, by config.Host", "/groups/* name, by config.Host");
+        assertThat(shell.adopt(FLEET).err())
+                .contains("/defaults groups, by config.Host", "/groups/* name, by config.Host");
     }
 
     @Test
@@ -190,6 +200,7 @@ class InferInheritsTest {
         shell.run("revtree init --schema net.proto --root Root");
         file("in/s.yaml", "{note: x, mode: FAST, vlans: {7: x}, mtu: 1, hosts: [{id: a}, {id: b, mtu: 0.5}]}");
         assertThat(shell.run("revtree import in /sites --extend").err()).contains("/sites/* note, by Host");
-        assertThat(shell.effective("/sites/s/hosts/a")).isEqualTo(JsonParser.parseString("{id: a, mode: FAST, vlans: {'7': x}, mtu: 1}"));
+        assertThat(shell.effective("/sites/s/hosts/a"))
+                .isEqualTo(JsonParser.parseString("{id: a, mode: FAST, vlans: {'7': x}, mtu: 1}"));
     }
 }

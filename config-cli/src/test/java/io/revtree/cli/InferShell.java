@@ -22,7 +22,8 @@ final class InferShell {
     Result attempt(String line) {
         String[] parts = line.split(" > ", 2);
         Result result = revtree.run(Stream.of(ShownCommand.arguments(parts[0]))
-                .map(word -> word.matches("in|later/\\w+|devices|hosts|groups|roles|\\w+_vars|\\w+\\.(key|proto|desc|csv|yaml)")
+                .map(word -> word.matches(
+                                "in|later/\\w+|devices|hosts|groups|roles|\\w+_vars|\\w+\\.(key|proto|desc|csv|yaml)")
                         ? folder.resolve(word).toString()
                         : word)
                 .toArray(String[]::new));

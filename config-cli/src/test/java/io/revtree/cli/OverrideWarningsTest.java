@@ -1,14 +1,16 @@
 package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
+
 import io.revtree.Keyring;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 @Tag("ci")
 class OverrideWarningsTest {
 
@@ -18,8 +20,17 @@ class OverrideWarningsTest {
 
     OverrideWarningsTest(@TempDir Path folder) {
         revtree = new CommandLineRun(folder);
-        revtree.run("init", "--root", "heirs.Root", "--schema", FILES.resolve("heirs.proto").toString(), "--no-inherit-deep", "heirs.Host",
-                "--seal-with", Keyring.generate(folder.resolve("key")).file().toString()).commit();
+        revtree.run(
+                        "init",
+                        "--root",
+                        "heirs.Root",
+                        "--schema",
+                        FILES.resolve("heirs.proto").toString(),
+                        "--no-inherit-deep",
+                        "heirs.Host",
+                        "--seal-with",
+                        Keyring.generate(folder.resolve("key")).file().toString())
+                .commit();
         revtree.run("import", FILES.resolve("heirs.yaml").toString()).commit();
     }
 
@@ -39,7 +50,12 @@ class OverrideWarningsTest {
 
     @Test
     void ordinaryOverridesGetNone() {
-        for (String command : List.of("/hosts/a dns=[\"ns2\"]", "/hosts/a dns[+]=ns3", "/hosts/a labels.owner=me mtu=0", "/hosts/z labels.more=x", "/defaults dns=[]")) {
+        for (String command : List.of(
+                "/hosts/a dns=[\"ns2\"]",
+                "/hosts/a dns[+]=ns3",
+                "/hosts/a labels.owner=me mtu=0",
+                "/hosts/z labels.more=x",
+                "/defaults dns=[]")) {
             assertThat(revtree.run(("set " + command).split(" ", -1)).err()).doesNotContain("overrid");
         }
     }

@@ -1,9 +1,5 @@
 package io.revtree.service;
 
-import io.revtree.internal.bridge.Heirs;
-import java.util.Optional;
-import io.revtree.internal.bridge.Bridge;
-import java.util.HashMap;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -19,6 +15,8 @@ import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.Heirs;
 import io.revtree.internal.bridge.Heritage;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.FieldValues;
@@ -27,9 +25,11 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.value.SourceMap;
 import io.revtree.store.StoreException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -53,7 +53,7 @@ public final class EmptyLists {
 
     private final Schema schema;
     private final Map<String, List<String>> layers;
-private final Map<String, Boolean> paired = new HashMap<>();
+    private final Map<String, Boolean> paired = new HashMap<>();
 
     /** The fields by the paths of their nodes, with false for those that the author has cleared by null in order to inherit. */
     private final Map<String, Map<String, Boolean>> emptied = new LinkedHashMap<>();
@@ -97,9 +97,12 @@ private final Map<String, Boolean> paired = new HashMap<>();
         return fields.entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
-                .flatMap(field -> effect(state, path, field).stream()
-                        .map(effect -> path + " " + field + ": an empty list or map cannot override, so " + effect
-                                + "; to allow that, give the field the type google.protobuf.ListValue, or Struct for a map"));
+                .flatMap(
+                        field -> effect(state, path, field).stream()
+                                .map(
+                                        effect -> path + " " + field + ": an empty list or map cannot override, so "
+                                                + effect
+                                                + "; to allow that, give the field the type google.protobuf.ListValue, or Struct for a map"));
     }
 
     private Optional<String> effect(TreeState state, String path, String field) {
@@ -107,7 +110,10 @@ private final Map<String, Boolean> paired = new HashMap<>();
         Optional<String> own = Optional.empty();
         if (layers.containsKey(type.getFullName())) {
             Heritage heritage = heritage(state, path);
-            own = (heritage == null ? Optional.of("its layers") : givers(heritage, field).findFirst()).map(layer -> "the node inherits the values of " + layer);
+            own = (heritage == null
+                            ? Optional.of("its layers")
+                            : givers(heritage, field).findFirst())
+                    .map(layer -> "the node inherits the values of " + layer);
         }
         return own.isPresent() || !canOverride(state, path)
                 ? own
@@ -117,7 +123,8 @@ private final Map<String, Boolean> paired = new HashMap<>();
     /** Returns whether a node can be a layer that comes after others. */
     static boolean canOverride(TreeState state, String path) {
         return Bridge.isLayer(state.schema(), state.place(path).type())
-                && state.schema().layers().values().stream().noneMatch(named -> named.get(0).equals(path));
+                && state.schema().layers().values().stream()
+                        .noneMatch(named -> named.get(0).equals(path));
     }
 
     /** The first heirs of a layer stand for all. One without heirs may get some. */
@@ -127,12 +134,16 @@ private final Map<String, Boolean> paired = new HashMap<>();
                 ? Optional.of("weaker layers")
                 : heirs.all().paths().stream()
                         .flatMap(heir -> Stream.ofNullable(heritage(state, heir)))
-                        .flatMap(heritage -> givers(heritage, field).filter(giver -> heritage.layers().indexOf(giver) < heritage.layers().indexOf(layer)))
+                        .flatMap(heritage -> givers(heritage, field)
+                                .filter(giver -> heritage.layers().indexOf(giver)
+                                        < heritage.layers().indexOf(layer)))
                         .findFirst();
     }
 
     private static Stream<String> givers(Heritage heritage, String field) {
-        return heritage.values().stream().filter(value -> FieldPath.parse(value.field()).startsWith(FieldPath.parse(field))).map(Heritage.Offered::layer);
+        return heritage.values().stream()
+                .filter(value -> FieldPath.parse(value.field()).startsWith(FieldPath.parse(field)))
+                .map(Heritage.Offered::layer);
     }
 
     /** Returns null if the layers are unknown: they are hidden, or a dry run adds the node. */
@@ -256,7 +267,9 @@ private final Map<String, Boolean> paired = new HashMap<>();
     }
 
     private void add(String path, Descriptor type, String field, boolean isEmpty) {
-        if (paired.computeIfAbsent(type.getFullName() + "." + field.split("\\.", 2)[0], name -> Bridge.isPaired(schema, name)) && emptied.size() < NODES_MAX) {
+        if (paired.computeIfAbsent(
+                        type.getFullName() + "." + field.split("\\.", 2)[0], name -> Bridge.isPaired(schema, name))
+                && emptied.size() < NODES_MAX) {
             emptied.computeIfAbsent(path, unused -> new LinkedHashMap<>()).putIfAbsent(field, isEmpty);
         }
     }

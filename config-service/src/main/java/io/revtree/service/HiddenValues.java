@@ -1,26 +1,27 @@
 package io.revtree.service;
 
-import java.util.Map;
-import io.revtree.FieldPath;
-import io.revtree.internal.proto.json.JsonSource;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import com.google.gson.JsonPrimitive;
-import io.revtree.InvalidPathException;
-import io.revtree.service.value.NodeValues;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.gson.JsonNull;
-import com.google.protobuf.ByteString;
-import io.revtree.ChangeKind;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonArray;
-import io.revtree.ConfigChange;
-import com.google.protobuf.Message;
-import java.util.stream.Stream;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ChangeKind;
+import io.revtree.ConfigChange;
+import io.revtree.FieldPath;
+import io.revtree.InvalidPathException;
 import io.revtree.internal.bridge.Heritage;
-import io.revtree.service.request.Patch;
+import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.request.Edit;
+import io.revtree.service.request.Patch;
+import io.revtree.service.value.NodeValues;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The warnings about new own values that hide more of the inherited ones than their writer may expect. An edit sees own values alone, so one
  * that appends to an inherited list, or sets a part of an inherited message, replaces all of it.
@@ -35,8 +36,10 @@ public record HiddenValues(TreeState state, boolean appends) {
     /** Returns whether an edit appends to a list. */
     public static boolean appends(Edit edit) {
         return edit instanceof Edit.Update update
-                && ((update.patch() instanceof Patch.Value one && one.field().steps().contains(new FieldPath.Append()))
-                        || (update.patch() instanceof Patch.Assigned assigned && assigned.assignments().stream().anyMatch(each -> each.contains("[+]"))));
+                && ((update.patch() instanceof Patch.Value one
+                                && one.field().steps().contains(new FieldPath.Append()))
+                        || (update.patch() instanceof Patch.Assigned assigned
+                                && assigned.assignments().stream().anyMatch(each -> each.contains("[+]"))));
     }
 
     /** Returns the warnings for one change. There are none for a writer who may not read the layers. */
@@ -47,7 +50,8 @@ public record HiddenValues(TreeState state, boolean appends) {
             return Stream.empty();
         }
         String path = change.path();
-        List<String> own = warnings(path, before, after, offered(path, null), "the node loses ").toList();
+        List<String> own = warnings(path, before, after, offered(path, null), "the node loses ")
+                .toList();
         return own.isEmpty() ? warnings(path, before, after, offeredToHeirs(path), "its heirs lose ") : own.stream();
     }
 
@@ -55,7 +59,10 @@ public record HiddenValues(TreeState state, boolean appends) {
     private Stream<Heritage.Offered> offered(String heir, @Nullable String layer) {
         return Stream.ofNullable(EmptyLists.heritage(state, heir))
                 .flatMap(heritage -> heritage.values().stream()
-                        .filter(value -> layer == null || (!value.isOverridden() && heritage.layers().indexOf(value.layer()) < heritage.layers().indexOf(layer))));
+                        .filter(value -> layer == null
+                                || (!value.isOverridden()
+                                        && heritage.layers().indexOf(value.layer())
+                                                < heritage.layers().indexOf(layer))));
     }
 
     /** The first heirs of a layer stand for all. */
@@ -66,10 +73,12 @@ public record HiddenValues(TreeState state, boolean appends) {
                 .distinct();
     }
 
-    private Stream<String> warnings(String path, Message before, Message after, Stream<Heritage.Offered> values, String loses) {
+    private Stream<String> warnings(
+            String path, Message before, Message after, Stream<Heritage.Offered> values, String loses) {
         return values.filter(inherited -> valueAt(before, inherited.field()).isJsonNull())
                 .flatMap(inherited -> Stream.ofNullable(effect(inherited, valueAt(after, inherited.field()), loses))
-                        .map(effect -> path + " " + inherited.field() + ": " + effect + ", or inherit again with rm --field"));
+                        .map(effect ->
+                                path + " " + inherited.field() + ": " + effect + ", or inherit again with rm --field"));
     }
 
     private static boolean mayHide(Message before, Message after) {
@@ -77,18 +86,25 @@ public record HiddenValues(TreeState state, boolean appends) {
         return after.getAllFields().entrySet().stream()
                 .filter(field -> !field.getValue().equals(earlier.get(field.getKey())))
                 .map(Map.Entry::getValue)
-                .anyMatch(value -> value instanceof Message || value instanceof List || value.equals("") || value.equals(ByteString.EMPTY));
+                .anyMatch(value -> value instanceof Message
+                        || value instanceof List
+                        || value.equals("")
+                        || value.equals(ByteString.EMPTY));
     }
 
     private JsonElement valueAt(Message node, String field) {
         try {
-            return NodeValues.of(state.schema(), node).at(FieldPath.parse(field)).element();
+            return NodeValues.of(state.schema(), node)
+                    .at(FieldPath.parse(field))
+                    .element();
         } catch (InvalidPathException otherShape) {
             return JsonNull.INSTANCE;
         }
     }
 
-    private @Nullable String effect(Heritage.Offered offered, JsonElement own, String loses) { JsonElement inherited = own.isJsonNull() ? own : JsonSource.ofJson(offered.json()).parse();
+    private @Nullable String effect(Heritage.Offered offered, JsonElement own, String loses) {
+        JsonElement inherited =
+                own.isJsonNull() ? own : JsonSource.ofJson(offered.json()).parse();
         if (own.equals(new JsonPrimitive("")) && !own.equals(inherited)) {
             return "the empty text overrides the value of " + offered.layer() + "; give another value";
         }
@@ -96,14 +112,18 @@ public record HiddenValues(TreeState state, boolean appends) {
         return lost.isEmpty()
                 ? null
                 : "this overrides the whole value of " + offered.layer() + ", so " + loses
-                        + String.join(", ", lost.subList(0, Math.min(NAMED_MAX, lost.size()))) + (lost.size() > NAMED_MAX ? " and more" : "")
+                        + String.join(", ", lost.subList(0, Math.min(NAMED_MAX, lost.size())))
+                        + (lost.size() > NAMED_MAX ? " and more" : "")
                         + "; set these too";
     }
 
     private Stream<String> lost(String place, JsonElement inherited, @Nullable JsonElement own) {
         if (inherited instanceof JsonObject theirs && own instanceof JsonObject ours) {
             return theirs.entrySet().stream()
-                    .flatMap(member -> lost((place.isEmpty() ? "" : place + ".") + member.getKey(), member.getValue(), ours.get(member.getKey())));
+                    .flatMap(member -> lost(
+                            (place.isEmpty() ? "" : place + ".") + member.getKey(),
+                            member.getValue(),
+                            ours.get(member.getKey())));
         } else if (appends && inherited instanceof JsonArray theirs && own instanceof JsonArray && !theirs.isEmpty()) {
             return Stream.of(place.isEmpty() ? "its elements" : "the elements of " + place);
         }

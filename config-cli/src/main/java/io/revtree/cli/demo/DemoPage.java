@@ -122,7 +122,7 @@ final class DemoPage {
                 .secret(NetworkRules.SECRET)
                 .sealWith(keyring.publicKey());
         NetworkRules.REFERENCES.forEach(builder::refersTo);
-NetworkRules.UNIQUE.forEach(builder::unique);
+        NetworkRules.UNIQUE.forEach(builder::unique);
         Schema schema = builder.build();
         JsonCodec json = new JsonCodec(schema.root(), schema.anyTypes());
         InstantSource past = () -> Instant.now().minus(age);

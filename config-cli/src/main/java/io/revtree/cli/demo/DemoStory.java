@@ -53,7 +53,7 @@ final class DemoStory {
         NetworkRules.REFERENCES.forEach(
                 (field, container) -> init.addAll(List.of("--refers-to", field + "=" + container)));
         NetworkRules.UNIQUE.forEach(field -> init.addAll(List.of("--unique", field)));
-init.addAll(List.of("--inherits", NetworkRules.HEIR + "=" + NetworkRules.LAYERS));
+        init.addAll(List.of("--inherits", NetworkRules.HEIR + "=" + NetworkRules.LAYERS));
         shell.show(init.toArray(String[]::new));
         shell.show("import", files.inventory().toString(), "-m", "Import the inventory");
         expect("the number of devices", "1000", shell.show("ls", "/devices", "--count"));
@@ -85,7 +85,7 @@ init.addAll(List.of("--inherits", NetworkRules.HEIR + "=" + NetworkRules.LAYERS)
         String before = DemoChecks.contentHash(client, "main");
         client.say("4. One value that 980 devices inherit does harm. It stops at its canary, and takes itself back.");
         client.show("blame", DEVICE, "config", "--effective");
-client.show("set", ADAPTER, HARMFUL, "--dry-run");
+        client.show("set", ADAPTER, HARMFUL, "--dry-run");
         String commit = client.show(
                 "set",
                 ADAPTER,

@@ -1,7 +1,7 @@
 package io.revtree.cli.demo;
 
-import java.util.List;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,10 +16,10 @@ final class NetworkRules {
             "access.LogicalDevice.root_device_id", "/devices")));
 
     /** A vendor has one adapter. Unique values are not inherited, so the vendor of a device stays its own. */
-static final List<String> UNIQUE = List.of("access.Device.serial_number", "access.Adapter.vendor");
+    static final List<String> UNIQUE = List.of("access.Device.serial_number", "access.Adapter.vendor");
 
-static final String HEIR = "access.Device";
-static final String LAYERS = "adapter";
+    static final String HEIR = "access.Device";
+    static final String LAYERS = "adapter";
 
     static final String SECRET = "access.Device.snmp_community";
 

@@ -121,8 +121,12 @@ final class SimulatedDevices {
         }
     }
 
-/** Returns the retries of a device, which it inherits from its adapter unless it has a config of its own. */
-private static int retries(Target<Message> target) { return (Integer) field((Message) field(target.wanted(), "config"), "retries"); }
+    /** Returns the retries of a device, which it inherits from its adapter unless it has a config of its own. */
+    private static int retries(Target<Message> target) {
+        return (Integer) field((Message) field(target.wanted(), "config"), "retries");
+    }
 
-private static Object field(Message message, String name) { return message.getField(message.getDescriptorForType().findFieldByName(name)); }
+    private static Object field(Message message, String name) {
+        return message.getField(message.getDescriptorForType().findFieldByName(name));
+    }
 }

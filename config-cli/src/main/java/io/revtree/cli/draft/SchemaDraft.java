@@ -98,7 +98,10 @@ public final class SchemaDraft {
     }
 
     private int[] freeNumbers(Descriptor type, int count) {
-        int last = type.getFields().stream().mapToInt(FieldDescriptor::getNumber).max().orElse(0);
+        int last = type.getFields().stream()
+                .mapToInt(FieldDescriptor::getNumber)
+                .max()
+                .orElse(0);
         // A gap is the last resort, since the owner may have left it on purpose.
         int[] numbers = IntStream.concat(IntStream.rangeClosed(last + 1, NUMBER_MAX), IntStream.range(1, last))
                 .filter(number -> isFree(type, number))
@@ -117,12 +120,16 @@ public final class SchemaDraft {
         int[] numbers = freeNumbers(type, originals.size());
         for (int i = 0; i < numbers.length; i++) {
             FieldDescriptor original = originals.get(i);
-            FieldDescriptorProto.Builder field = message.addFieldBuilder().mergeFrom(field(original).build())
-                    .setNumber(numbers[i]).clearOneofIndex().clearProto3Optional();
+            FieldDescriptorProto.Builder field = message.addFieldBuilder()
+                    .mergeFrom(field(original).build())
+                    .setNumber(numbers[i])
+                    .clearOneofIndex()
+                    .clearProto3Optional();
             setOptions(field, optionsWithout(field, StoredFields.VALUE_RULES).build());
             if (original.isMapField()) {
                 message.addNestedType(original.getMessageType().toProto());
-                field.setTypeName("." + type.getFullName() + "." + original.getMessageType().getName());
+                field.setTypeName("." + type.getFullName() + "."
+                        + original.getMessageType().getName());
             } else if (!original.isRepeated()) {
                 field.setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL);
                 if (original.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
@@ -222,7 +229,8 @@ public final class SchemaDraft {
     }
 
     private void addImport(FileDescriptorProto.Builder file, FileDescriptor imported) {
-        if (!file.getName().equals(imported.getName()) && !file.getDependencyList().contains(imported.getName())) {
+        if (!file.getName().equals(imported.getName())
+                && !file.getDependencyList().contains(imported.getName())) {
             file.addDependency(imported.getName());
             files.putIfAbsent(imported.getName(), imported.toProto().toBuilder());
         }
@@ -309,11 +317,17 @@ public final class SchemaDraft {
     }
 
     private static <T> void set(FieldDescriptorProto.Builder field, ExtensionLite<FieldOptions, T> option, T value) {
-        setOptions(field, optionsWithout(field, option.getNumber()).setExtension(option, value).build());
+        setOptions(
+                field,
+                optionsWithout(field, option.getNumber())
+                        .setExtension(option, value)
+                        .build());
     }
 
     private static FieldOptions.Builder optionsWithout(FieldDescriptorProto.Builder field, int option) {
-        UnknownFieldSet others = field.getOptions().getUnknownFields().toBuilder().clearField(option).build();
+        UnknownFieldSet others = field.getOptions().getUnknownFields().toBuilder()
+                .clearField(option)
+                .build();
         return field.getOptions().toBuilder().setUnknownFields(others);
     }
 

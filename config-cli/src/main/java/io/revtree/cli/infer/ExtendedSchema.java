@@ -20,7 +20,7 @@ public final class ExtendedSchema {
     private final Schema stored;
     private final FileDescriptorSet files;
     private final List<InferredChild> children;
-private final Map<String, Set<String>> absentLayers;
+    private final Map<String, Set<String>> absentLayers;
     private final Map<InferenceNote, Set<String>> notes;
 
     /** The arguments with which {@code infer --extend} gives this schema. */
@@ -32,7 +32,8 @@ private final Map<String, Set<String>> absentLayers;
     ExtendedSchema(
             Schema stored,
             FileDescriptorSet files,
-            List<InferredChild> children, Map<String, Set<String>> absentLayers,
+            List<InferredChild> children,
+            Map<String, Set<String>> absentLayers,
             Map<InferenceNote, Set<String>> notes,
             String arguments,
             String program) {
@@ -40,7 +41,7 @@ private final Map<String, Set<String>> absentLayers;
         this.stored = stored;
         this.files = files;
         this.children = children;
-this.absentLayers = absentLayers;
+        this.absentLayers = absentLayers;
         this.notes = notes;
         this.arguments = arguments;
     }
@@ -112,9 +113,11 @@ this.absentLayers = absentLayers;
     }
 
     /** Returns the keys of the layers that the input names in a child, but does not have. */
-Set<String> absentLayers(InferredChild child) { return absentLayers.getOrDefault("/" + child.name(), Set.of()); }
+    Set<String> absentLayers(InferredChild child) {
+        return absentLayers.getOrDefault("/" + child.name(), Set.of());
+    }
 
-FileDescriptorSet files() {
+    FileDescriptorSet files() {
         return files;
     }
 

@@ -1,8 +1,5 @@
 package io.revtree.cli.infer;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.function.UnaryOperator;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.InferredType;
@@ -17,6 +14,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -72,7 +72,9 @@ public final class GuessOptions {
     void redirect(DataPlace from, DataPlace to) {
         Pattern start = Pattern.compile("^" + Pattern.quote(from.path()) + "(?=$|[.\\[=])");
         UnaryOperator<List<String>> redirected = options -> options.stream()
-                .map(option -> start.matcher(option).replaceFirst(Matcher.quoteReplacement(to.path()))).distinct().toList();
+                .map(option -> start.matcher(option).replaceFirst(Matcher.quoteReplacement(to.path())))
+                .distinct()
+                .toList();
         maps = redirected.apply(maps);
         keys = redirected.apply(keys);
         secrets = redirected.apply(secrets);

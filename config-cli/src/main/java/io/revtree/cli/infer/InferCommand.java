@@ -1,12 +1,12 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.layers.InheritOptions;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.ServiceCommand;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TableOptions;
 import io.revtree.cli.command.TreeConnection;
+import io.revtree.cli.layers.InheritOptions;
 import io.revtree.cli.proto.InferenceStamp;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  revtree infer devices links.csv > net.proto",
-"  revtree infer hosts groups --inherits Host=/groups/all,groups > net.proto",
+            "  revtree infer hosts groups --inherits Host=/groups/all,groups > net.proto",
             "  revtree infer --extend devices > extended.proto"
         })
 public final class InferCommand extends ServiceCommand {
@@ -68,8 +68,8 @@ public final class InferCommand extends ServiceCommand {
     @Mixin
     private GuessOptions guesses = new GuessOptions();
 
-@Mixin
-private InheritOptions layers = new InheritOptions();
+    @Mixin
+    private InheritOptions layers = new InheritOptions();
 
     @Override
     protected void run(Output out) {
@@ -130,9 +130,10 @@ private InheritOptions layers = new InheritOptions();
             commands.addAll(schema.migrationCommands(this::onBranch, keyOption()));
         }
         for (InferredChild child : schema.children()) {
-for (String key : schema.absentLayers(child)) {
-commands.add(onBranch("add /" + child.name() + " " + Arguments.quoted(child.key().get(0) + "=" + key)));
-}
+            for (String key : schema.absentLayers(child)) {
+                commands.add(onBranch("add /" + child.name() + " "
+                        + Arguments.quoted(child.key().get(0) + "=" + key)));
+            }
             List<String> words = new ArrayList<>(
                     List.of("import", child.source().toString(), path == null ? "/" + child.name() : path));
             if (child.shape().has(ValueTrait.COLUMNS)) {

@@ -18,7 +18,8 @@ enum InferenceNote {
     MAP("maps, whose entries lose their order; name others with --map-at"),
     LAYERS("guessed containers of layers; choose others with --refers-to"),
     ABSENT_LAYER("layers that the input names but does not have, which the next commands add without values"),
-    NOT_INHERITED("values of layers that are not inherited, since the field is a key, is unique, names layers or is missing in the heir; rename them, or match the fields with infer --extend --inherits"),
+    NOT_INHERITED(
+            "values of layers that are not inherited, since the field is a key, is unique, names layers or is missing in the heir; rename them, or match the fields with infer --extend --inherits"),
     NEW_FIELD("new fields, which an export has behind the stored ones"),
     OTHER_FORM("names that the native form does not have as the files do"),
     NOT_PLAIN(

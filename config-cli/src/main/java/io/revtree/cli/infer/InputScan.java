@@ -1,17 +1,15 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.layers.LayerReferences;
-import io.revtree.service.table.Cells;
-import com.google.gson.JsonPrimitive;
-import io.revtree.service.table.CsvTable.Row;
-import io.revtree.cli.draft.ChildPaths;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.cli.draft.ChildPaths;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.draft.StoredFields;
+import io.revtree.cli.layers.LayerReferences;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.cli.terminal.Terminal;
@@ -19,7 +17,9 @@ import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.folder.DocumentFiles;
+import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
+import io.revtree.service.table.CsvTable.Row;
 import io.revtree.service.table.TableFile;
 import io.revtree.service.text.InputException;
 import io.revtree.service.value.MapFile;
@@ -47,17 +47,22 @@ final class InputScan {
 
     private final ChildPaths stored;
     private final GuessOptions guesses;
-private final LayerReferences references;
+    private final LayerReferences references;
     private final DocumentFiles reader;
     private final BiConsumer<InferenceNote, String> notes;
     private final List<InferredChild> children = new ArrayList<>();
     private final Set<String> takenNames = new HashSet<>();
     private final Set<Path> visited = new HashSet<>();
 
-    InputScan(ChildPaths stored, GuessOptions guesses, LayerReferences references, Terminal terminal, BiConsumer<InferenceNote, String> notes) {
+    InputScan(
+            ChildPaths stored,
+            GuessOptions guesses,
+            LayerReferences references,
+            Terminal terminal,
+            BiConsumer<InferenceNote, String> notes) {
         this.stored = stored;
         this.guesses = guesses;
-this.references = references;
+        this.references = references;
         this.reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
         this.notes = notes;
     }
@@ -130,7 +135,7 @@ this.references = references;
         AtomicBoolean hasOtherName = new AtomicBoolean();
         reader.readChildren(files, file -> {
             add(file.members(), file.text(), declared, shape);
-references.add(name, file.key(1), file.members());
+            references.add(name, file.key(1), file.members());
             JsonElement own = file.members().get(key);
             if (own != null && !(own.isJsonPrimitive() && file.key(1).contains(own.getAsString()))) {
                 hasOtherName.set(true);
@@ -184,28 +189,36 @@ references.add(name, file.key(1), file.members());
 
     /** Reads a file by itself: one node, or a list of nodes, which keep their order only without a key. */
     InferredChild document(Path file, JsonSource text, String name) {
-JsonElement value = text.parse();
-InferredChild child = document(file, text, value, name);
-if (references.isNeeded()) {
-(value instanceof JsonArray list ? list : List.of(value)).forEach(node -> addReferences(child, node.getAsJsonObject()));
-}
-return child;
-}
+        JsonElement value = text.parse();
+        InferredChild child = document(file, text, value, name);
+        if (references.isNeeded()) {
+            (value instanceof JsonArray list ? list : List.of(value))
+                    .forEach(node -> addReferences(child, node.getAsJsonObject()));
+        }
+        return child;
+    }
 
-private void addReferences(InferredChild child, JsonObject node) {
-references.add(child.name(), guesses.keyed(child).key().stream().map(node::get).filter(JsonPrimitive.class::isInstance).map(JsonElement::getAsString).toList(), node);
-}
+    private void addReferences(InferredChild child, JsonObject node) {
+        references.add(
+                child.name(),
+                guesses.keyed(child).key().stream()
+                        .map(node::get)
+                        .filter(JsonPrimitive.class::isInstance)
+                        .map(JsonElement::getAsString)
+                        .toList(),
+                node);
+    }
 
-private static JsonObject cells(CsvTable table, Row row) {
-JsonObject cells = new JsonObject();
-for (int i = 0; i < table.header().cells().size(); i++) {
-cells.addProperty(Cells.unguarded(table.header().cell(i)), Cells.unguarded(row.cell(i)));
-}
-return cells;
-}
+    private static JsonObject cells(CsvTable table, Row row) {
+        JsonObject cells = new JsonObject();
+        for (int i = 0; i < table.header().cells().size(); i++) {
+            cells.addProperty(Cells.unguarded(table.header().cell(i)), Cells.unguarded(row.cell(i)));
+        }
+        return cells;
+    }
 
-private InferredChild document(Path file, JsonSource text, JsonElement value, String name) {
-PathDeclaration declared = stored.find(name);
+    private InferredChild document(Path file, JsonSource text, JsonElement value, String name) {
+        PathDeclaration declared = stored.find(name);
         DataShape shape = new DataShape();
         for (JsonElement node : value instanceof JsonArray list ? list : List.of(value)) {
             if (!(node instanceof JsonObject members)) {
@@ -257,7 +270,9 @@ PathDeclaration declared = stored.find(name);
         }
         try {
             InferredChild child = new TableShape(table).child(Path.of(file.name()), name);
-if (references.isNeeded()) { table.rows().forEach(row -> addReferences(child, cells(table, row))); }
+            if (references.isNeeded()) {
+                table.rows().forEach(row -> addReferences(child, cells(table, row)));
+            }
             if (declared != null) {
                 WiderTypes.ignoreReadableColumns(table, declared.type(), child.shape());
             }

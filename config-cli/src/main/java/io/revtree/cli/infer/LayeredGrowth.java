@@ -1,36 +1,37 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.draft.InferredType.Cardinality;
-import java.util.List;
-import java.util.Comparator;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
-import io.revtree.internal.bridge.PathDeclaration;
-import java.util.Set;
-import io.revtree.cli.layers.LayerDeclaration;
-import io.revtree.cli.layers.InheritOptions;
-import io.revtree.cli.draft.DataPlace;
-import java.nio.file.Files;
-import io.revtree.cli.draft.InferredNames;
-import java.util.Map;
-import java.util.ArrayList;
-import io.revtree.internal.bridge.TypeFamilies;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.layers.LayerReferences;
-import io.revtree.cli.draft.StoredFields;
-import java.util.stream.Stream;
-import io.revtree.service.request.SchemaWrite;
-import com.google.protobuf.Descriptors.Descriptor;
-import java.util.function.BiConsumer;
-import java.util.Collections;
-import java.util.HashSet;
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.revtree.cli.layers.SharedFields;
 import io.revtree.cli.draft.ChildPaths;
+import io.revtree.cli.draft.DataPlace;
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.InferredType.Cardinality;
+import io.revtree.cli.draft.StoredFields;
+import io.revtree.cli.layers.InheritOptions;
+import io.revtree.cli.layers.LayerDeclaration;
+import io.revtree.cli.layers.LayerReferences;
+import io.revtree.cli.layers.SharedFields;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.bridge.TypeFamilies;
+import io.revtree.service.request.SchemaWrite;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The growth of a schema with inheritance. New heirs and layers begin as outlines, with nothing but keys and the fields that name
  * layers, so that a first inference takes the same steps as an extension. Used once.
@@ -45,12 +46,17 @@ final class LayeredGrowth {
 
     /** A member of the nodes at one place of the input. */
     private record NodeMember(Descriptor type, String name, boolean isColumn, DataPlace place) {
-        @Nullable FieldDescriptor field() {
+        @Nullable
+        FieldDescriptor field() {
             return StoredFields.named(type, name, isColumn);
         }
     }
 
-    LayeredGrowth(Schema stored, List<InferredChild> children, GuessOptions guesses, BiConsumer<InferenceNote, String> notes) {
+    LayeredGrowth(
+            Schema stored,
+            List<InferredChild> children,
+            GuessOptions guesses,
+            BiConsumer<InferenceNote, String> notes) {
         this.stored = stored;
         this.schema = stored;
         this.children = new ArrayList<>(children);
@@ -76,15 +82,20 @@ final class LayeredGrowth {
 
         // A new variable goes to one type of its family, and from there to the others.
         FileDescriptorSet files = new SchemaGrowth(matched, guesses, this::note).filesFor(children);
-        Set<String> known = new TypeFamilies(matched).nodeTypes().stream()
-                .flatMap(type -> type.getFields().stream()).map(FieldDescriptor::getFullName).collect(Collectors.toSet());
-        schema = new SharedFields(SchemaWrite.builder(matched, files, null).build()).spread(field -> !known.contains(field.getFullName()));
+        Set<String> known = new TypeFamilies(matched)
+                .nodeTypes().stream()
+                        .flatMap(type -> type.getFields().stream())
+                        .map(FieldDescriptor::getFullName)
+                        .collect(Collectors.toSet());
+        schema = new SharedFields(SchemaWrite.builder(matched, files, null).build())
+                .spread(field -> !known.contains(field.getFullName()));
 
         SharedFields after = new SharedFields(schema);
         after.families().check();
         members().forEach(member -> noteIfNotInherited(member, after));
         children.sort(Comparator.comparingLong(child -> after.families().layersOf(type(child)).stream()
-                .filter(layer -> !layer.equals(type(child))).count()));
+                .filter(layer -> !layer.equals(type(child)))
+                .count()));
         return schema.files();
     }
 
@@ -100,24 +111,36 @@ final class LayeredGrowth {
 
     private void declare(InheritOptions options, LayerReferences references) {
         // A trial with outlines of all new children tells which of them are heirs or layers.
-        schema = new LayerDeclaration(stored, outline(children.stream().filter(this::isNew).toList(), (note, place) -> {}), options, references).schema();
+        schema = new LayerDeclaration(
+                        stored,
+                        outline(children.stream().filter(this::isNew).toList(), (note, place) -> {}),
+                        options,
+                        references)
+                .schema();
         TypeFamilies families = new TypeFamilies(schema);
-families.check();
-        List<InferredChild> related = children.stream().filter(child -> isNew(child) && families.includes(type(child))).toList();
-        List<InferredChild> keyed = related.stream().map(child -> withFreeKey(child, families)).toList();
+        families.check();
+        List<InferredChild> related = children.stream()
+                .filter(child -> isNew(child) && families.includes(type(child)))
+                .toList();
+        List<InferredChild> keyed =
+                related.stream().map(child -> withFreeKey(child, families)).toList();
 
         LayerDeclaration declaration = new LayerDeclaration(stored, outline(keyed, notes), options, references);
         schema = declaration.schema();
         absentLayers = declaration.absentLayers();
         declaration.guesses().forEach(guess -> notes.accept(InferenceNote.LAYERS, guess));
-        absentLayers.forEach((path, keys) -> keys.forEach(key -> notes.accept(InferenceNote.ABSENT_LAYER, ConfigPath.format(path + "/{}", key))));
-        children.replaceAll(child -> related.contains(child) ? child.withKey(declaration(child).keyFields()) : child);
+        absentLayers.forEach((path, keys) ->
+                keys.forEach(key -> notes.accept(InferenceNote.ABSENT_LAYER, ConfigPath.format(path + "/{}", key))));
+        children.replaceAll(child ->
+                related.contains(child) ? child.withKey(declaration(child).keyFields()) : child);
     }
 
     private Schema outline(List<InferredChild> added, BiConsumer<InferenceNote, String> findings) {
         Schema outline = stored;
         for (InferredChild child : added) { // one by one, so that no two share a message
-            outline = SchemaWrite.builder(outline, new SchemaGrowth(outline, guesses, findings).filesWithOutline(child), null).build();
+            outline = SchemaWrite.builder(
+                            outline, new SchemaGrowth(outline, guesses, findings).filesWithOutline(child), null)
+                    .build();
         }
         return outline;
     }
@@ -126,14 +149,22 @@ families.check();
     private InferredChild withFreeKey(InferredChild child, TypeFamilies families) {
         DataShape nodes = child.shape();
         if (nodes.hasWithin(ValueTrait.FILE_CONTENT)) {
-            throw new CommandFault(child.source() + " has files that are maps, but only fields are inherited; put their content below a name");
+            throw new CommandFault(child.source()
+                    + " has files that are maps, but only fields are inherited; put their content below a name");
         }
         List<Descriptor> family = families.of(type(child));
         Set<String> variables = Stream.concat(
-                members().filter(member -> family.contains(member.type) && member.field() == null).map(NodeMember::name),
-                family.stream().flatMap(type -> type.getFields().stream()).filter(families::isVariable).map(FieldDescriptor::getName))
-                .map(InferredNames::folded).collect(Collectors.toSet());
-        if (!Files.isDirectory(child.source()) || !variables.contains(InferredNames.folded(child.key().get(0)))) {
+                        members()
+                                .filter(member -> family.contains(member.type) && member.field() == null)
+                                .map(NodeMember::name),
+                        family.stream()
+                                .flatMap(type -> type.getFields().stream())
+                                .filter(families::isVariable)
+                                .map(FieldDescriptor::getName))
+                .map(InferredNames::folded)
+                .collect(Collectors.toSet());
+        if (!Files.isDirectory(child.source())
+                || !variables.contains(InferredNames.folded(child.key().get(0)))) {
             return child;
         }
         DataShape former = nodes.member(child.key().get(0));
@@ -149,22 +180,26 @@ families.check();
     private void noteIfNotInherited(NodeMember member, SharedFields shared) {
         FieldDescriptor field = member.field();
         if (field != null && !shared.families().namesLayers(field)) {
-            shared.heirsWithout(field).forEach(heir -> notes.accept(InferenceNote.NOT_INHERITED, member.place.path() + ", by " + heir.getFullName()));
+            shared.heirsWithout(field)
+                    .forEach(heir -> notes.accept(
+                            InferenceNote.NOT_INHERITED, member.place.path() + ", by " + heir.getFullName()));
         }
     }
 
     /** Passes a finding on, unless it calls a field of an outline new. */
     private void note(InferenceNote note, String place) {
         if (note != InferenceNote.NEW_FIELD
-                || children.stream().noneMatch(child -> place.startsWith(child.place().path() + " ") && isNew(child))) {
+                || children.stream()
+                        .noneMatch(child -> place.startsWith(child.place().path() + " ") && isNew(child))) {
             notes.accept(note, place);
         }
     }
 
     /** Returns the members that the input has in the nodes of the present schema, without children. */
     private Stream<NodeMember> members() {
-        return children.stream().flatMap(child -> Stream.ofNullable(new ChildPaths(schema).find(child.name()))
-                .flatMap(node -> members(node, child.shape(), child.place())));
+        return children.stream()
+                .flatMap(child -> Stream.ofNullable(new ChildPaths(schema).find(child.name()))
+                        .flatMap(node -> members(node, child.shape(), child.place())));
     }
 
     private static Stream<NodeMember> members(PathDeclaration node, DataShape shape, DataPlace place) {
@@ -177,7 +212,9 @@ families.check();
             if (child == null) {
                 return values.has(ValueTrait.FILE_NAME) && values.count == 0 ? Stream.empty() : Stream.of(member);
             }
-            return child.isContainer() ? members(child, values.itemsOf(Cardinality.LIST), member.place.item()) : members(child, values, member.place);
+            return child.isContainer()
+                    ? members(child, values.itemsOf(Cardinality.LIST), member.place.item())
+                    : members(child, values, member.place);
         });
     }
 

@@ -1,11 +1,11 @@
 package io.revtree.cli.infer;
 
-import io.revtree.cli.layers.LayerReferences;
-import io.revtree.cli.layers.InheritOptions;
-import io.revtree.cli.draft.ChildPaths;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.Schema;
 import io.revtree.cli.command.TableOptions;
+import io.revtree.cli.draft.ChildPaths;
+import io.revtree.cli.layers.InheritOptions;
+import io.revtree.cli.layers.LayerReferences;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
 import io.revtree.internal.proto.json.InvalidJsonException;
@@ -31,20 +31,20 @@ public final class SchemaExtender {
     private final Schema stored;
     private final GuessOptions guesses;
     private final InheritOptions layers;
-private final LayerReferences references;
-private final TableOptions tables;
+    private final LayerReferences references;
+    private final TableOptions tables;
     private final ChildPaths paths;
     private final InputScan scan;
     private final Terminal terminal;
     private final Map<InferenceNote, Set<String>> notes = new EnumMap<>(InferenceNote.class);
 
     public SchemaExtender(Schema stored, GuessOptions guesses, TableOptions tables, Terminal terminal) {
-this(stored, guesses, new InheritOptions(), tables, terminal);
-}
+        this(stored, guesses, new InheritOptions(), tables, terminal);
+    }
 
-SchemaExtender(Schema stored, GuessOptions guesses, InheritOptions layers, TableOptions tables, Terminal terminal) {
-this.layers = layers;
-this.references = new LayerReferences(layers);
+    SchemaExtender(Schema stored, GuessOptions guesses, InheritOptions layers, TableOptions tables, Terminal terminal) {
+        this.layers = layers;
+        this.references = new LayerReferences(layers);
         this.stored = stored;
         this.terminal = terminal;
         this.guesses = guesses;
@@ -99,13 +99,15 @@ this.references = new LayerReferences(layers);
                         input,
                         tables.arguments(),
                         path == null ? List.<String>of() : List.of("--at-path", path),
-                        guesses.arguments(), layers.arguments())
+                        guesses.arguments(),
+                        layers.arguments())
                 .flatMap(List::stream)
                 .map(Arguments::quoted)
                 .collect(Collectors.joining(" "));
         LayeredGrowth growth = new LayeredGrowth(stored, children, guesses, this::keep);
-FileDescriptorSet files = growth.files(layers, references);
-return new ExtendedSchema(stored, files, growth.children(), growth.absentLayers(), notes, arguments, terminal.command());
+        FileDescriptorSet files = growth.files(layers, references);
+        return new ExtendedSchema(
+                stored, files, growth.children(), growth.absentLayers(), notes, arguments, terminal.command());
     }
 
     private void keep(InferenceNote note, String place) {

@@ -1,13 +1,11 @@
 package io.revtree.cli.infer;
 
-import java.util.LinkedHashSet;
-import io.revtree.cli.layers.SharedFields;
-import io.revtree.cli.draft.ChildPaths;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.revtree.Schema;
+import io.revtree.cli.draft.ChildPaths;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredMessage.InferredField;
 import io.revtree.cli.draft.InferredNames;
@@ -15,6 +13,7 @@ import io.revtree.cli.draft.InferredType;
 import io.revtree.cli.draft.InferredType.Cardinality;
 import io.revtree.cli.draft.SchemaDraft;
 import io.revtree.cli.draft.StoredFields;
+import io.revtree.cli.layers.SharedFields;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.FileForm;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,11 +43,11 @@ final class SchemaGrowth {
     private final BiConsumer<InferenceNote, String> notes;
     private final SchemaDraft draft;
     private final Set<String> secrets;
-private final SharedFields shared;
+    private final SharedFields shared;
 
     private final Map<Descriptor, NewMembers> additions = new LinkedHashMap<>();
     private final Map<FieldDescriptor, FieldUse> uses = new LinkedHashMap<>();
-private final Set<FieldDescriptor> renamedKeys = new HashSet<>();
+    private final Set<FieldDescriptor> renamedKeys = new HashSet<>();
 
     /** The members and the children for which a stored message has no field. */
     private static final class NewMembers {
@@ -75,7 +75,7 @@ private final Set<FieldDescriptor> renamedKeys = new HashSet<>();
         this.notes = notes;
         this.draft = new SchemaDraft(stored);
         this.secrets = stored.secretFields();
-this.shared = new SharedFields(stored);
+        this.shared = new SharedFields(stored);
     }
 
     /** Returns the stored files with all that some children need. */
@@ -92,13 +92,13 @@ this.shared = new SharedFields(stored);
     }
 
     /** Returns the stored files with a new child that has nothing but its key. */
-FileDescriptorSet filesWithOutline(InferredChild child) {
-compareChild(guesses.keyed(child).outline());
-addFields();
-return draft.files();
-}
+    FileDescriptorSet filesWithOutline(InferredChild child) {
+        compareChild(guesses.keyed(child).outline());
+        addFields();
+        return draft.files();
+    }
 
-/** Returns whether the schema has the root that {@code infer} writes. That of release 0.4 lacks the options for the native form. */
+    /** Returns whether the schema has the root that {@code infer} writes. That of release 0.4 lacks the options for the native form. */
     private boolean isInferred() {
         return stored.root().getFullName().equals(SchemaExtender.ROOT) && stored.isDeepMerge();
     }
@@ -143,8 +143,8 @@ return draft.files();
                 && !key.getOptions().getUnknownFields().hasField(Options.FILE_NAME_FIELD_NUMBER);
         if (!own.has(ValueTrait.FILE_NAME) && (FileForm.isName(key) || isUnstated)) {
             renameKey(key, nodes, path);
-renamesKeysFor(key.getContainingType(), key.getName(), nodes);
-// A migration pairs fields by name, so only the next extension can add this one.
+            renamesKeysFor(key.getContainingType(), key.getName(), nodes);
+            // A migration pairs fields by name, so only the next extension can add this one.
             nodes.members.remove(key.getName());
         } else if (isUnstated && own.count == 0) {
             draft.set(key, Options.fileName, true);
@@ -155,22 +155,23 @@ renamesKeysFor(key.getContainingType(), key.getName(), nodes);
     }
 
     private void renameKey(FieldDescriptor key, DataShape nodes, String place) {
-if (renamedKeys.add(key)) {
-Set<String> taken = new HashSet<>(StoredFields.takenNames(key.getContainingType()));
-nodes.members.keySet().forEach(name -> taken.add(InferredNames.folded(name)));
-draft.renameKey(key, InferredNames.fileName(taken));
-notes.accept(InferenceNote.RENAMED_KEY, place + " to " + InferredNames.fileName(taken));
-}
-}
+        if (renamedKeys.add(key)) {
+            Set<String> taken = new HashSet<>(StoredFields.takenNames(key.getContainingType()));
+            nodes.members.keySet().forEach(name -> taken.add(InferredNames.folded(name)));
+            draft.renameKey(key, InferredNames.fileName(taken));
+            notes.accept(InferenceNote.RENAMED_KEY, place + " to " + InferredNames.fileName(taken));
+        }
+    }
 
-/** Takes the name of a new variable from the added keys of heirs and layers, and returns whether any had it. */
-private boolean renamesKeysFor(Descriptor type, String name, DataShape nodes) {
-List<FieldDescriptor> keys = shared.named(type, name, false).filter(FileForm::isName).toList();
-keys.forEach(key -> renameKey(key, nodes, key.getFullName()));
-return !keys.isEmpty();
-}
+    /** Takes the name of a new variable from the added keys of heirs and layers, and returns whether any had it. */
+    private boolean renamesKeysFor(Descriptor type, String name, DataShape nodes) {
+        List<FieldDescriptor> keys =
+                shared.named(type, name, false).filter(FileForm::isName).toList();
+        keys.forEach(key -> renameKey(key, nodes, key.getFullName()));
+        return !keys.isEmpty();
+    }
 
-/**
+    /**
      * Compares the objects of one place with their message.
      *
      * @param node the declaration of the objects, if these are nodes
@@ -184,15 +185,19 @@ return !keys.isEmpty();
             guesses.overruleSecret(member, place);
             FieldDescriptor field = StoredFields.named(type, name, areColumns);
             if (field == null) {
-if (renamesKeysFor(type, name, shape)) { return; }
-NewMembers added = newMembers(shared.firstOwner(type, name, areColumns));
+                if (renamesKeysFor(type, name, shape)) {
+                    return;
+                }
+                NewMembers added = newMembers(shared.firstOwner(type, name, areColumns));
                 added.shape.traits.addAll(shape.traits);
                 added.shape
                         .members
                         .computeIfAbsent(name, unused -> new DataShape())
                         .merge(member);
                 DataPlace first = added.places.putIfAbsent(name, place);
-if (first != null && !stored.layers().isEmpty()) { guesses.redirect(place, first); }
+                if (first != null && !stored.layers().isEmpty()) {
+                    guesses.redirect(place, first);
+                }
                 notes.accept(InferenceNote.NEW_FIELD, place.path());
                 return;
             }
@@ -227,7 +232,7 @@ if (first != null && !stored.layers().isEmpty()) { guesses.redirect(place, first
     private boolean compareField(
             FieldDescriptor field, DataShape shape, DataPlace place, WiderTypes widening, boolean isSecret) {
         FieldUse use = uses.computeIfAbsent(field, unused -> new FieldUse());
-shared.alike(field).forEach(other -> uses.put(other, use));
+        shared.alike(field).forEach(other -> uses.put(other, use));
         InferredType type = InferredType.of(field);
         acceptRepeatedOptions(field, shape, place);
         InferredType wider = widening.of(field, shape);
@@ -236,7 +241,9 @@ shared.alike(field).forEach(other -> uses.put(other, use));
             use.misfitPlace = place;
             use.widening = widening;
         }
-        boolean isDecided = ((StoredFields.isNotSecret(field) && shape.isScalar()) || shared.families().namesLayers(field)) && !guesses.namesSecret(place);
+        boolean isDecided = ((StoredFields.isNotSecret(field) && shape.isScalar())
+                        || shared.families().namesLayers(field))
+                && !guesses.namesSecret(place);
         if (!isSecret && !isDecided) {
             if (guesses.staysPlain(place, wider)) {
                 shared.alike(field).forEach(each -> draft.set(each, Options.notSecret, true));
@@ -380,7 +387,9 @@ shared.alike(field).forEach(other -> uses.put(other, use));
     }
 
     private boolean hasRules(FieldDescriptor field) {
-return shared.families().namesLayers(field) || StoredFields.within(field).anyMatch(StoredFields::hasRule); }
+        return shared.families().namesLayers(field)
+                || StoredFields.within(field).anyMatch(StoredFields::hasRule);
+    }
 
     private boolean isSecret(FieldDescriptor field) {
         return secrets.contains(field.getFullName());

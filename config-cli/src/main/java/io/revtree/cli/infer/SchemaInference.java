@@ -148,7 +148,9 @@ final class SchemaInference {
         if (shape.has(ValueTrait.FILE_NAME)) {
             // False is stated too, since an extension marks the keys of release 0.4, which state neither.
             options.setExtension(Options.fileName, shape.count == 0);
-if (shape.count == 0) { notes.accept(InferenceNote.ADDED_KEY, place.path()); }
+            if (shape.count == 0) {
+                notes.accept(InferenceNote.ADDED_KEY, place.path());
+            }
         }
         if (shape.has(ValueTrait.FILE_CONTENT)) {
             options.setExtension(Options.fileContent, true);

@@ -1,31 +1,32 @@
 package io.revtree.cli.layers;
 
-import io.revtree.options.Options;
-import io.revtree.cli.draft.InferredType.Cardinality;
-import io.revtree.cli.draft.InferredMessage.InferredField;
-import java.util.List;
-import io.revtree.cli.terminal.CommandFault;
-import io.revtree.cli.draft.StoredFields;
-import java.util.TreeMap;
+import com.google.protobuf.DescriptorProtos.FieldOptions;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.ConfigPath;
-import io.revtree.service.request.SchemaWrite;
-import java.util.TreeSet;
-import io.revtree.cli.draft.InferredType;
-import com.google.protobuf.Descriptors.Descriptor;
-import java.util.Set;
-import java.util.Collections;
-import io.revtree.cli.draft.SchemaDraft;
-import io.revtree.cli.draft.InferredNames;
-import java.util.Map;
-import java.util.ArrayList;
 import io.revtree.Schema;
-import com.google.protobuf.DescriptorProtos.FieldOptions;
-import org.jspecify.annotations.Nullable;
-import io.revtree.cli.terminal.UsageFault;
-import java.util.Objects;
 import io.revtree.cli.draft.ChildPaths;
+import io.revtree.cli.draft.InferredMessage.InferredField;
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.draft.InferredType;
+import io.revtree.cli.draft.InferredType.Cardinality;
+import io.revtree.cli.draft.SchemaDraft;
+import io.revtree.cli.draft.StoredFields;
 import io.revtree.cli.layers.LayerReferences.LayerMember;
+import io.revtree.cli.terminal.CommandFault;
+import io.revtree.cli.terminal.UsageFault;
+import io.revtree.options.Options;
+import io.revtree.service.request.SchemaWrite;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /** A schema with the inheritance that options ask for, and with the fields that name the layers. Immutable. */
 public final class LayerDeclaration {
     /** The most layers of a container that get a command each. With more, the container is probably wrong. */
@@ -82,11 +83,17 @@ public final class LayerDeclaration {
 
     private Schema withLayerFields(Schema outline, InheritOptions options) {
         SchemaDraft draft = new SchemaDraft(outline);
-        options.layers(outline).forEach((type, layers) -> draft.add(type.getFile(), Map.of(type, layers.stream()
-                .filter(layer -> InheritOptions.isField(layer) && StoredFields.named(type, layer, true) == null)
-                .map(layer -> layerField(type, layer, input.of(outline, type, layer)))
-                .distinct()
-                .toList())));
+        options.layers(outline)
+                .forEach((type, layers) -> draft.add(
+                        type.getFile(),
+                        Map.of(
+                                type,
+                                layers.stream()
+                                        .filter(layer -> InheritOptions.isField(layer)
+                                                && StoredFields.named(type, layer, true) == null)
+                                        .map(layer -> layerField(type, layer, input.of(outline, type, layer)))
+                                        .distinct()
+                                        .toList())));
         return SchemaWrite.builder(outline, draft.files(), null).build();
     }
 
@@ -99,15 +106,20 @@ public final class LayerDeclaration {
         String name = members.get(0).name;
         boolean isList = members.stream().anyMatch(member -> member.hasList);
         if (members.stream().anyMatch(member -> member.hasOther || (isList && member.hasScalar))) {
-            throw new CommandFault(type.getName() + "." + name + " cannot name layers; write one key in all files, or a list of keys in all");
+            throw new CommandFault(type.getName() + "." + name
+                    + " cannot name layers; write one key in all files, or a list of keys in all");
         }
         FieldOptions.Builder options = FieldOptions.newBuilder();
         if (members.stream().noneMatch(member -> member.hasText || member.keys.isEmpty())) {
             options.setExtension(Options.unquoted, true);
         }
-        String field = Objects.requireNonNull(InferredNames.fields(Set.of(name), StoredFields.takenNames(type), true).get(name));
-        return new InferredField(InferredType.of("string").as(isList ? Cardinality.LIST : Cardinality.OPTIONAL),
-                field, field.equals(name) ? null : name, options.build());
+        String field = Objects.requireNonNull(InferredNames.fields(Set.of(name), StoredFields.takenNames(type), true)
+                .get(name));
+        return new InferredField(
+                InferredType.of("string").as(isList ? Cardinality.LIST : Cardinality.OPTIONAL),
+                field,
+                field.equals(name) ? null : name,
+                options.build());
     }
 
     private String container(Schema schema, FieldDescriptor field, String layer, @Nullable String chosen) {
@@ -131,9 +143,12 @@ public final class LayerDeclaration {
 
     private void requireNode(String layer) {
         String container = layer.substring(0, Math.max(0, layer.lastIndexOf('/')));
-        if (isNew(container) && input.keysAt(container).stream()
-                .noneMatch(key -> ConfigPath.format(container + "/{}", key).equals(layer))) {
-            throw new UsageFault("--inherits: the input has no node " + layer + "; correct the path, or give that layer an empty file");
+        if (isNew(container)
+                && input.keysAt(container).stream()
+                        .noneMatch(
+                                key -> ConfigPath.format(container + "/{}", key).equals(layer))) {
+            throw new UsageFault("--inherits: the input has no node " + layer
+                    + "; correct the path, or give that layer an empty file");
         }
     }
 

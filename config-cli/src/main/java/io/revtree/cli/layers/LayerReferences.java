@@ -1,29 +1,30 @@
 package io.revtree.cli.layers;
 
-import java.util.List;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import io.revtree.internal.proto.json.Literals;
-import java.util.Collection;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.TreeSet;
-import io.revtree.internal.bridge.PathDeclaration;
-import com.google.protobuf.Descriptors.Descriptor;
-import java.util.Set;
-import io.revtree.service.table.Cells;
-import java.util.HashSet;
-import com.google.gson.JsonObject;
-import java.util.function.ToLongFunction;
-import io.revtree.cli.draft.InferredNames;
-import java.util.Map;
-import io.revtree.Schema;
-import com.google.gson.JsonPrimitive;
-import java.util.stream.Collectors;
-import com.google.gson.JsonElement;
-import io.revtree.cli.terminal.UsageFault;
 import com.google.gson.JsonArray;
-import java.util.LinkedHashMap;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.Schema;
 import io.revtree.cli.draft.ChildPaths;
+import io.revtree.cli.draft.InferredNames;
+import io.revtree.cli.terminal.UsageFault;
+import io.revtree.internal.bridge.PathDeclaration;
+import io.revtree.internal.proto.json.Literals;
+import io.revtree.service.table.Cells;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The keys of the input's nodes, and those by which they name layers. Together they tell the container of a field. Not thread-safe. */
 public final class LayerReferences {
     /** The keys that the nodes of one source have in one member. */
@@ -71,7 +72,8 @@ public final class LayerReferences {
             keys.computeIfAbsent("/" + source, unused -> new HashSet<>()).addAll(key);
             node.asMap().forEach((name, value) -> {
                 if (fields.contains(Cells.folded(name))) {
-                    members.computeIfAbsent(List.of(source, name), unused -> new LayerMember(source, name)).add(value);
+                    members.computeIfAbsent(List.of(source, name), unused -> new LayerMember(source, name))
+                            .add(value);
                 }
             });
         }
@@ -84,10 +86,14 @@ public final class LayerReferences {
 
     /** Returns the members that fill a field of a type. */
     List<LayerMember> of(Schema schema, Descriptor type, String field) {
-        return members.values().stream().filter(member -> {
-            PathDeclaration nodes = new ChildPaths(schema).find(member.source);
-            return nodes != null && nodes.type().equals(type) && Cells.folded(member.name).equals(Cells.folded(field));
-        }).toList();
+        return members.values().stream()
+                .filter(member -> {
+                    PathDeclaration nodes = new ChildPaths(schema).find(member.source);
+                    return nodes != null
+                            && nodes.type().equals(type)
+                            && Cells.folded(member.name).equals(Cells.folded(field));
+                })
+                .toList();
     }
 
     Set<String> keysAt(String container) {
@@ -96,19 +102,32 @@ public final class LayerReferences {
 
     /** Returns the one container that has the most of a field's values, or is named like it. The two signs must not contradict. */
     String container(Schema schema, FieldDescriptor field, Set<String> values) {
-        List<String> all = new ChildPaths(schema).root().children().stream()
-                .filter(child -> child.keyFields().size() == 1).map(child -> "/" + child.name()).toList();
-        ToLongFunction<String> hits = path -> values.stream().filter(keysAt(path)::contains).count();
+        List<String> all = new ChildPaths(schema)
+                .root().children().stream()
+                        .filter(child -> child.keyFields().size() == 1)
+                        .map(child -> "/" + child.name())
+                        .toList();
+        ToLongFunction<String> hits =
+                path -> values.stream().filter(keysAt(path)::contains).count();
         long most = all.stream().mapToLong(hits).max().orElse(0);
-        List<String> byValues = all.stream().filter(path -> most > 0 && hits.applyAsLong(path) == most).toList();
-        List<String> byName = all.stream().filter(path -> noun(path).equals(noun(field.getName()))).toList();
-        List<String> either = Stream.concat(byName.stream(), byValues.stream()).distinct().toList();
-        List<String> found = either.size() == 1 ? either : byName.stream().filter(byValues::contains).toList();
+        List<String> byValues = all.stream()
+                .filter(path -> most > 0 && hits.applyAsLong(path) == most)
+                .toList();
+        List<String> byName = all.stream()
+                .filter(path -> noun(path).equals(noun(field.getName())))
+                .toList();
+        List<String> either =
+                Stream.concat(byName.stream(), byValues.stream()).distinct().toList();
+        List<String> found = either.size() == 1
+                ? either
+                : byName.stream().filter(byValues::contains).toList();
         if (found.size() != 1) {
             String name = field.getContainingType().getName() + "." + field.getName();
-            throw new UsageFault(name + (either.isEmpty()
-                    ? " has neither the keys nor the name of a container; add the directory of its layers, or give"
-                    : " may name layers in " + String.join(" or ", either) + "; choose with") + " --refers-to " + name + "=/CONTAINER");
+            throw new UsageFault(name
+                    + (either.isEmpty()
+                            ? " has neither the keys nor the name of a container; add the directory of its layers, or give"
+                            : " may name layers in " + String.join(" or ", either) + "; choose with")
+                    + " --refers-to " + name + "=/CONTAINER");
         }
         return found.get(0);
     }

@@ -145,7 +145,8 @@ public interface Bridge {
     /** Returns whether the field with a full name takes values from layers, or gives them to heirs. */
     static boolean isPaired(Schema schema, String field) {
         return CORE.compiled(schema).inheritance().pairs().stream()
-                .anyMatch(pair -> pair.heir().getFullName().equals(field) || pair.layer().getFullName().equals(field));
+                .anyMatch(pair -> pair.heir().getFullName().equals(field)
+                        || pair.layer().getFullName().equals(field));
     }
 
     /** Returns whether nodes of a type can be layers. */

@@ -1,17 +1,18 @@
 package io.revtree.internal.bridge;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.revtree.Schema;
+import io.revtree.internal.proto.descriptor.SchemaProblems;
+import io.revtree.internal.proto.option.Inheritance;
+import io.revtree.internal.tree.walk.NodeWalk;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import io.revtree.internal.proto.descriptor.SchemaProblems;
 import java.util.Map;
-import io.revtree.Schema;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.revtree.internal.tree.walk.NodeWalk;
-import com.google.protobuf.Descriptors.Descriptor;
 import java.util.Set;
-import io.revtree.internal.proto.option.Inheritance;
+import java.util.stream.Stream;
+
 /** The types of nodes that a schema's inheritance connects, for tools that keep their fields alike. Immutable. */
 public final class TypeFamilies {
     private final Inheritance declared;
@@ -57,15 +58,19 @@ public final class TypeFamilies {
 
     /** Returns whether the values of a field are the keys of layers. */
     public boolean namesLayers(FieldDescriptor field) {
-        return declared.layers().getOrDefault(field.getContainingType().getFullName(), List.of()).contains(field.getName());
+        return declared.layers()
+                .getOrDefault(field.getContainingType().getFullName(), List.of())
+                .contains(field.getName());
     }
 
     /** Returns a variable with those of the same name in its family, and any other field alone. */
     public List<FieldDescriptor> namesakes(FieldDescriptor field) {
-        return !isVariable(field) ? List.of(field) : of(field.getContainingType()).stream()
-                .flatMap(type -> Stream.ofNullable(type.findFieldByName(field.getName())))
-                .filter(this::isVariable)
-                .toList();
+        return !isVariable(field)
+                ? List.of(field)
+                : of(field.getContainingType()).stream()
+                        .flatMap(type -> Stream.ofNullable(type.findFieldByName(field.getName())))
+                        .filter(this::isVariable)
+                        .toList();
     }
 
     /** Refuses the declarations as a commit of the schema would. */

@@ -1,20 +1,21 @@
 package io.revtree.service.root;
 
-import io.revtree.service.HiddenValues;
-import io.revtree.ConfigException;
-import io.revtree.service.TypedPath;
-import io.revtree.service.TreeState;
+import io.revtree.Commit;
 import io.revtree.ConfigChange;
-import io.revtree.service.EmptyLists;
+import io.revtree.ConfigException;
 import io.revtree.FoundNode;
+import io.revtree.service.EmptyLists;
+import io.revtree.service.HiddenValues;
+import io.revtree.service.Outcome;
+import io.revtree.service.TreeState;
+import io.revtree.service.TypedPath;
+import io.revtree.service.request.Edit;
+import io.revtree.service.request.Search;
+import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.stream.Stream;
-import io.revtree.store.StoreException;
 import org.jspecify.annotations.Nullable;
-import io.revtree.Commit;
-import io.revtree.service.Outcome;
-import io.revtree.service.request.Search;
-import io.revtree.service.request.Edit;
+
 /**
  * The warnings of a write whose own values meet inherited ones in a way that its author may not expect.
  *
@@ -33,17 +34,26 @@ record OverrideWarnings(RootHead head) {
         }
         try {
             Commit made = outcome.commit();
-            TreeState state = made == null ? head : new SnapshotState(head.root, head.root.at(made.id().toString()), head.codec, head.filter);
+            TreeState state = made == null
+                    ? head
+                    : new SnapshotState(head.root, head.root.at(made.id().toString()), head.codec, head.filter);
             List<ConfigChange> changes = made == null
-                    ? outcome.changes().shown().stream().limit(EmptyLists.NODES_MAX).toList()
-                    : head.filter.diff(head.root.diff(made.id() + "~1", made.id().toString())).changes(EmptyLists.NODES_MAX);
+                    ? outcome.changes().shown().stream()
+                            .limit(EmptyLists.NODES_MAX)
+                            .toList()
+                    : head.filter
+                            .diff(head.root.diff(made.id() + "~1", made.id().toString()))
+                            .changes(EmptyLists.NODES_MAX);
             HiddenValues hidden = new HiddenValues(head, edits.stream().anyMatch(HiddenValues::appends));
             return new EmptyLists(head.schema())
                     .warn(outcome, head, commit -> state, lists -> {
                         edits.forEach(edit -> addPatch(lists, edit, where));
                         changes.forEach(lists::addChange);
                     })
-                    .warning(changes.stream().flatMap(hidden::of).limit(EmptyLists.WARNINGS_MAX).toList());
+                    .warning(changes.stream()
+                            .flatMap(hidden::of)
+                            .limit(EmptyLists.WARNINGS_MAX)
+                            .toList());
         } catch (ConfigException | StoreException e) {
             return outcome; // a commit that has landed must not appear to fail
         }
@@ -52,9 +62,13 @@ record OverrideWarnings(RootHead head) {
     private void addPatch(EmptyLists lists, Edit edit, @Nullable List<String> where) {
         if (edit instanceof Edit.Update update && where == null) {
             TypedPath node = head.place(update.path());
-            lists.addPatch(update.patch(), node.type(), () -> List.of(node.path().toString()));
+            lists.addPatch(
+                    update.patch(), node.type(), () -> List.of(node.path().toString()));
         } else if (edit instanceof Edit.Update update && where != null) {
-            lists.addPatch(update.patch(), head.typeOf(update.path()), () -> firstSelected(new Search(update.path(), where, null)));
+            lists.addPatch(
+                    update.patch(),
+                    head.typeOf(update.path()),
+                    () -> firstSelected(new Search(update.path(), where, null)));
         }
     }
 

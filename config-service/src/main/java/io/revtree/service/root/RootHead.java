@@ -57,7 +57,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -243,11 +242,16 @@ final class RootHead extends SnapshotState implements TreeHead {
     private Outcome write(ConfigBranch target, Write write, WriteOptions options) {
         Deciding choices = new Deciding(root, target, options.choices(), results);
         if (write instanceof Write.Edits edits) {
-            return new OverrideWarnings(this).addTo(edit(target, edits.base(), editRun(edits), choices, options), edits.edits(), null);
+            return new OverrideWarnings(this)
+                    .addTo(edit(target, edits.base(), editRun(edits), choices, options), edits.edits(), null);
         }
         if (write instanceof Write.Bulk bulk) {
             BulkRun run = new BulkRun(bulk, this);
-            return new OverrideWarnings(this).addTo(edit(target, null, run, choices, options).selecting(run.selection()), List.of(bulk.edit()), bulk.where());
+            return new OverrideWarnings(this)
+                    .addTo(
+                            edit(target, null, run, choices, options).selecting(run.selection()),
+                            List.of(bulk.edit()),
+                            bulk.where());
         }
         if (write instanceof Write.Restore restore) {
             // A caller who decides conflicts gets a merge; for others, any change of the place is a conflict.
@@ -275,10 +279,6 @@ final class RootHead extends SnapshotState implements TreeHead {
         return edit(target, snapshot.commit().id().toString(), undoing, choices, options)
                 .undoing(undoing.undone());
     }
-
-
-
-
 
     /** Keeps a cherry-pick from copying a message that its author may not read. */
     private ConfigBranch withReadableMessage(ConfigBranch target, String revision) {

@@ -1,6 +1,5 @@
 package io.revtree.internal.proto.option;
 
-import java.util.stream.Stream;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -14,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The conditions under which a field of an heir takes the values of a layer's field with its name. Used once. */
@@ -75,7 +75,8 @@ final class PairCheck {
         String ours = value(OwnerOption.REFERS_TO, heir);
         String theirs = value(OwnerOption.REFERS_TO, layer);
         boolean areRelative = Stream.of(ours, theirs).noneMatch(path -> path.isEmpty() || path.startsWith("/"));
-return !areRelative ? ours.equals(theirs)
+        return !areRelative
+                ? ours.equals(theirs)
                 : paths.targets(ours, heir.getContainingType())
                         .equals(paths.targets(theirs, layer.getContainingType()));
     }

@@ -68,6 +68,8 @@ public record EffectiveChange(
 
     /** Returns the encoded fields of a node's later state that differ from the earlier one. */
     public static byte[] changedFields(NodePair pair) {
-        return EncodedFields.of(pair.reversed().ownBefore()).differingFrom(EncodedFields.of(pair.ownBefore())).toByteArray();
+        return EncodedFields.of(pair.reversed().ownBefore())
+                .differingFrom(EncodedFields.of(pair.ownBefore()))
+                .toByteArray();
     }
 }

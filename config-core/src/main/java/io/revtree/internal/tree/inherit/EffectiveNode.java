@@ -89,7 +89,6 @@ public final class EffectiveNode {
         return Canonical.encode(
                 type.shape(),
                 chain.fields
-                        
                         .overlay(type.descriptor(), own, layering.heir(type).merges())
                         .toByteArray());
     }

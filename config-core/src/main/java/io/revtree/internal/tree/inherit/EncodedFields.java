@@ -1,22 +1,23 @@
 package io.revtree.internal.tree.inherit;
 
-import java.util.Map;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.WireFormat;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
+import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.proto.wire.WireCursor;
 import java.util.ArrayList;
-import com.google.protobuf.Descriptors.OneofDescriptor;
-import java.util.List;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.revtree.internal.proto.wire.ByteWriter;
-import java.util.HashMap;
-import java.util.function.Predicate;
-import com.google.protobuf.UnsafeByteOperations;
-import java.util.Arrays;
-import com.google.protobuf.Descriptors.FieldDescriptor;
+
 /**
  * The fields of an encoded message, over which those of a stronger message can be laid. Encoded fields need no parsing, and are the
  * same for the types of any program. Immutable.
@@ -47,7 +48,11 @@ final class EncodedFields {
         List<Run> runs = new ArrayList<>();
         for (WireCursor field = new WireCursor(bytes, from, to); field.next(); ) {
             boolean continues = !runs.isEmpty() && runs.get(runs.size() - 1).number == field.number();
-            runs.add(new Run(field.number(), bytes, continues ? runs.remove(runs.size() - 1).from : field.start(), field.position()));
+            runs.add(new Run(
+                    field.number(),
+                    bytes,
+                    continues ? runs.remove(runs.size() - 1).from : field.start(),
+                    field.position()));
         }
         return new EncodedFields(runs);
     }
@@ -70,7 +75,9 @@ final class EncodedFields {
     EncodedFields differingFrom(EncodedFields other) {
         Map<Integer, Run> theirs = new HashMap<>();
         other.runs.forEach(run -> theirs.put(run.number, run));
-        return new EncodedFields(runs.stream().filter(run -> !isEqual(run, theirs.get(run.number))).toList());
+        return new EncodedFields(runs.stream()
+                .filter(run -> !isEqual(run, theirs.get(run.number)))
+                .toList());
     }
 
     private static boolean isEqual(Run one, @Nullable Run other) {
@@ -85,7 +92,7 @@ final class EncodedFields {
     EncodedFields overlay(Descriptor type, EncodedFields stronger, Predicate<FieldDescriptor> merges) {
         List<Run> all = new ArrayList<>(runs.size() + stronger.runs.size());
         boolean hasOneofs = !type.getRealOneofs().isEmpty();
-int next = 0;
+        int next = 0;
         for (Run weaker : runs) {
             while (next < stronger.runs.size() && stronger.runs.get(next).number < weaker.number) {
                 all.add(stronger.runs.get(next++));
@@ -106,7 +113,9 @@ int next = 0;
 
     private boolean setsOneofOf(@Nullable FieldDescriptor field) {
         OneofDescriptor oneof = field == null ? null : field.getRealContainingOneof();
-        return oneof != null && oneof.getFields().stream().anyMatch(member -> !get(member.getNumber()).isEmpty());
+        return oneof != null
+                && oneof.getFields().stream()
+                        .anyMatch(member -> !get(member.getNumber()).isEmpty());
     }
 
     /** Lays the occurrences of a message over each other, or those of a map's entries that have one key. */
@@ -115,7 +124,8 @@ int next = 0;
         boolean replaces = field.isMapField() && !merges.test(type.findFieldByNumber(ENTRY_VALUE));
         Map<ByteString, EncodedFields> byKey = new LinkedHashMap<>();
         for (Run run : versions) {
-            for (WireCursor each = new WireCursor(run.bytes, run.from, run.to); each.next() && each.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED; ) {
+            for (WireCursor each = new WireCursor(run.bytes, run.from, run.to);
+                    each.next() && each.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED; ) {
                 EncodedFields next = of(run.bytes, each.from(), each.end());
                 byKey.merge(
                         field.isMapField() ? next.get(ENTRY_KEY) : ByteString.EMPTY,
@@ -124,7 +134,9 @@ int next = 0;
             }
         }
         ByteWriter out = new ByteWriter();
-        byKey.values().forEach(each -> out.uvarint((long) field.getNumber() << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED).bytes(each.toByteArray()));
+        byKey.values()
+                .forEach(each -> out.uvarint((long) field.getNumber() << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED)
+                        .bytes(each.toByteArray()));
         return new Run(field.getNumber(), out.array(), 0, out.size());
     }
 

@@ -50,8 +50,10 @@ final class HeirSearch {
     private boolean matters(NodePair pair) {
         Node before = pair.before();
         Node after = pair.after();
-        return before == null || after == null
-                || !layering.passed.getOrDefault(pair.place().type(), Set.of()).stream().allMatch(number -> before.fieldEquals(after, number));
+        return before == null
+                || after == null
+                || !layering.passed.getOrDefault(pair.place().type(), Set.of()).stream()
+                        .allMatch(number -> before.fieldEquals(after, number));
     }
 
     Set<LazyPath> of(LazyPath layer) {

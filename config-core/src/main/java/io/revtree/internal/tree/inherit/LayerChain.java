@@ -1,6 +1,5 @@
 package io.revtree.internal.tree.inherit;
 
-import java.util.function.Predicate;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.walk.LazyPath;
@@ -10,6 +9,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** All layers of a node, weakest first: each one after its own layers, and only at its first place. Immutable. */
 final class LayerChain {

@@ -71,7 +71,8 @@ public final class LayerUses {
     /** Returns a key that is equal for heirs whose values have the same origins. */
     private static List<Object> likeness(Layering layering, EffectiveNode heir) {
         NodeType type = heir.place().type();
-        Stream<Object> own = heir.own.numbers()
+        Stream<Object> own = heir.own
+                .numbers()
                 .flatMap(number -> Stream.ofNullable(type.descriptor().findFieldByNumber(number)))
                 .map(field -> layering.heir(type).merges().test(field) ? heir.own.get(field.getNumber()) : field);
         return List.of(type, heir.layers(), own.toList());

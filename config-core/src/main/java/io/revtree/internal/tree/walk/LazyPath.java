@@ -28,7 +28,7 @@ public final class LazyPath implements Comparable<LazyPath> {
     private final NodeType type;
     private final int depth;
     private @Nullable String path;
-private int hash;
+    private int hash;
 
     private LazyPath(@Nullable LazyPath parent, @Nullable ChildField field, @Nullable Key key, NodeType type) {
         this.parent = parent;
