@@ -2,6 +2,7 @@ package io.revtree.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.cli.CommandLineRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,18 +37,22 @@ class InheritedChangesTest {
     void dryRunsReviewsAndPlansShowHeirs(boolean isServed) throws IOException {
         CommandLineRun shell = shell(isServed);
         assertThat(shell.run("set", "/defaults", "labels.owner=ops", "--dry-run")
+                        .out()
                         .lines())
-                .endsWith(GROUP, "  ~ /hosts/a  labels[\"owner\"]: \"noc\" -> \"ops\"");
+                .endsWith(GROUP, "  ~ /hosts/a labels[\"owner\"]: \"noc\" -> \"ops\"");
         shell.run("set", "/defaults", "labels.owner=ops", "--propose");
-        assertThat(shell.run("proposal", "1").lines()).contains(GROUP);
+        assertThat(shell.run("proposals", "1").out().lines()).contains(GROUP);
         assertThat(shell.run("schema", "--no-inherit-deep", "heirs.Host", "--dry-run")
+                        .out()
                         .lines())
                 .contains("= effective change of 1 heir: /hosts/z");
 
-        shell.run("export", "--dir", folder.toString(), "--files", "/defaults");
+        shell.run("export", "--dir", folder.toString(), "--split", "/defaults");
         Path file = folder.resolve("defaults.yaml");
         Files.writeString(file, Files.readString(file).replace("noc", "ops"));
-        assertThat(shell.run("plan", folder.toString(), "--format", "markdown").lines())
+        assertThat(shell.run("plan", folder.toString(), "--format", "markdown")
+                        .out()
+                        .lines())
                 .contains("#### Inherited values", GROUP);
     }
 
@@ -55,7 +60,7 @@ class InheritedChangesTest {
     @ValueSource(booleans = {false, true})
     void everyCommandWarnsOfAnEmptyList(boolean isServed) throws IOException {
         CommandLineRun shell = shell(isServed).with("EDITOR", "sed -i s/mtu:.*/dns:\\\\x20[]/");
-        shell.run("export", "--dir", folder.toString(), "--files", "/hosts/*");
+        shell.run("export", "--dir", folder.toString(), "--split", "/hosts/*");
         Files.writeString(folder.resolve("hosts/a.yaml"), "name: a\ndns: []\n");
         for (String command : List.of(
                 "set /hosts/a dns=[]",

@@ -169,7 +169,7 @@ class AccessPropertyTest {
             assertThat(answer.text()).doesNotContain(EstateTree.MARKER);
             before.checkChangesTo(twin.state(), twin, rules, request);
             mayDiffer |= AllowedDifferences.isRefusalByHiddenNodes(request, answer, rules)
-                    || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, rules);
+                    || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, twin, rules);
         }
         if (!mayDiffer) {
             assertThat(twins.get(0).withoutOwnCiphertexts(AllowedDifferences.comparable(request, answers.get(0))))

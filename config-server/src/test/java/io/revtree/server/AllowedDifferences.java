@@ -69,8 +69,8 @@ final class AllowedDifferences {
         return request.names("seal") ? text.replaceAll("(\"sealed\": ?\")[^\"]*", "$1") : text;
     }
 
-    /** The exception: a reconciler records a target as a whole, so its state also tells of the hidden nodes in a readable one. */
-    static boolean isAboutPartlyHiddenTarget(RequestLine request, TwinState state, RandomRules rules) {
+    /** The exception: a reconciler records a target as a whole, so its state also tells of the hidden nodes and layers of a readable one. */
+    static boolean isAboutPartlyHiddenTarget(RequestLine request, TwinState state, Twin twin, RandomRules rules) {
         return Stream.of("reconciler", "target", "arrival", "overview").anyMatch(request::names)
                 && state.targets().keySet().stream().anyMatch(target -> {
                     String[] parts = target.split("(?=/)", 2);
@@ -79,7 +79,8 @@ final class AllowedDifferences {
                                     || request.path().endsWith("reconcilers")
                                     || request.toString().contains(parts[0]))
                             && rules.mayRead(parts[1])
-                            && !rules.mayReadAllOf(parts[1]);
+                            && !(rules.mayReadAllOf(parts[1])
+                                    && twin.layers(parts[1]).stream().allMatch(rules::mayRead));
                 });
     }
 

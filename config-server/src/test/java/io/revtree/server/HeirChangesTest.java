@@ -6,11 +6,13 @@ import static io.revtree.server.LayeredFleet.set;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.server.message.RecordMessages;
 import io.revtree.service.HeirChanges;
 import io.revtree.service.Proposals;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Grant;
 import io.revtree.service.request.Write;
+import io.revtree.v1.TreeProtos;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,6 +45,14 @@ class HeirChangesTest {
                         .patch("/v1/tree/groups/core?dry_run=true", "{\"mtu\":9000}")
                         .body())
                 .contains("\"heirs\":{\"count\":2,\"groups\":[{\"count\":2,\"paths\":[", "\"partial\":false");
+    }
+
+    @Test
+    void groupsReachGrpcClients() {
+        var answer =
+                RecordMessages.filled(TreeProtos.HeirChanges.newBuilder(), heirsOf(set("/groups/core", "mtu=9000")));
+
+        assertThat(answer.getGroups(0).getChange().getFieldsList()).containsExactly("mtu");
     }
 
     @Test

@@ -85,6 +85,8 @@ public record RecordMessages(@Nullable TreeService tree) {
                     .build();
         } else if (value instanceof Message node) {
             return Any.pack(node);
+        } else if (value instanceof ConfigChange change) {
+            return TreeMessages.change(change);
         } else if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
             return field.getJavaType() == FieldDescriptor.JavaType.STRING ? value.toString() : value;
         }

@@ -10,16 +10,22 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The division of heirs' effective changes into groups. It keeps one change for each listed group, and only counts the others. Used once. */
 public final class HeirGrouping {
+
+    /** The size of the kept nodes at which no further group is listed, so that an answer fits into one gRPC message. */
+    private static final int BYTES_MAX = 1 << 20;
+
     private final Function<ConfigChange, List<ChangedLeaf>> leaves;
     private final Map<BlobId, HeirGroup> groups = new LinkedHashMap<>();
     private final WorkMemory.Tally memory = new WorkMemory.Tally();
     private int count;
+    private long bytes;
 
     public HeirGrouping(Function<ConfigChange, List<ChangedLeaf>> leaves) {
         this.leaves = leaves;
@@ -40,7 +46,9 @@ public final class HeirGrouping {
                     .limit(HeirChanges.PATHS_MAX)
                     .toList();
             groups.put(edit, new HeirGroup(group.count() + 1, paths, group.change()));
-        } else if (groups.size() < HeirChanges.GROUPS_MAX) {
+        } else if (groups.size() < HeirChanges.GROUPS_MAX && bytes < BYTES_MAX) {
+            bytes += Objects.requireNonNull(effective.before()).getSerializedSize()
+                    + Objects.requireNonNull(effective.after()).getSerializedSize();
             memory.add(Grouping.heapOf(effective.before()) + Grouping.heapOf(effective.after()));
             groups.put(edit, new HeirGroup(1, List.of(effective.path()), effective));
         }

@@ -12,6 +12,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.Schema;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
