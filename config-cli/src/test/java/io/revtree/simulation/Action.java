@@ -45,8 +45,8 @@ enum Action {
     /** Adds a node with the address of another one, or removes one of two such nodes. */
     REPLACE(0),
     /** In three of seven scripts, devices inherit, and this step sets or overrides such a value at fixed places. */
-SET_INHERITED(0),
-RESTORE_BACKUP(1),
+    SET_INHERITED(0),
+    RESTORE_BACKUP(1),
     PRUNE(3),
     REKEY(3),
     FOREIGN_EXPORT(2),

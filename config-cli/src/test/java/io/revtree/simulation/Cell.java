@@ -8,8 +8,8 @@ record Cell(String path, String field) implements Comparable<Cell> {
     /** The fields that are secret, or can become so. */
     static final Set<String> SECRET_FIELDS = Set.of("pw", "pin", "pwd");
 
-/** The fields that a device can inherit. */
-static final List<String> INHERITED_FIELDS = List.of("dns", "pwd");
+    /** The fields that a device can inherit. */
+    static final List<String> INHERITED_FIELDS = List.of("dns", "pwd");
 
     /** The fields that a migration can remove. */
     static final List<String> REMOVABLE_FIELDS = List.of("fax", "pager");

@@ -75,7 +75,10 @@ final class Installation implements AutoCloseable {
         Schema.Builder types =
                 Schema.builder(FILES, "Net").rules().secret("Dev.pw").sealWith(keyring.publicKey());
         if (actions.contains(Action.SET_INHERITED)) {
-            types.refersTo("Dev.prof", "/profs").inherits("Dev", "prof", "..").secret("Site.pwd").secret("Dev.pwd");
+            types.refersTo("Dev.prof", "/profs")
+                    .inherits("Dev", "prof", "..")
+                    .secret("Site.pwd")
+                    .secret("Dev.pwd");
         }
         Schema schema = (actions.contains(Action.SET_IDENTITY) ? types : types.unique("Dev.ip")).build();
         String empty = """

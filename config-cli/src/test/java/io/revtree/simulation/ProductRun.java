@@ -1,6 +1,5 @@
 package io.revtree.simulation;
 
-import java.util.stream.Collectors;
 import static io.revtree.simulation.Installation.MAIN;
 import static io.revtree.simulation.Installation.PUSH;
 
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** One run of a script on a new installation, in simulated time. The reconciler and the keeper of deadlines work between the steps. */
 final class ProductRun {
@@ -71,8 +71,8 @@ final class ProductRun {
         this.transcript = transcript;
         devices = new AddressedDevices(scheduler);
         Instant start = Instant.parse("2030-01-01T00:00:00Z");
-        product = new Installation(
-                keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices, actions);
+        product =
+                new Installation(keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices, actions);
         addDevicesAndBranches(product);
         hosts = new PullingHosts(product, scheduler, devices::isReachable);
         history = new ServedHistory(product, devices);
@@ -202,7 +202,7 @@ final class ProductRun {
             case SET -> tree.set(step, step.branch());
             case SET_PROFILE -> tree.setProfile(step);
             case SET_INHERITED -> tree.setInherited(step);
-case SET_WHERE -> tree.setWhere(step);
+            case SET_WHERE -> tree.setWhere(step);
             case IMPORT_TABLE -> tree.importTable(step);
             case ADD -> tree.add(step);
             case REMOVE -> tree.remove(step);

@@ -56,8 +56,10 @@ final class ProductSimulation {
                 .toList();
         return IntStream.rangeClosed(1, STEPS)
                 .mapToObj(number -> new Step(number, urn.get(random.nextInt(urn.size())), random.nextLong()))
-                .map(step -> seed % 7 < 3 && step.number() % 4 == 1 ? new Step(step.number(), Action.SET_INHERITED, step.seed()) : step)
-.map(step -> seed % 4 == 0 && step.number() % 8 == 2
+                .map(step -> seed % 7 < 3 && step.number() % 4 == 1
+                        ? new Step(step.number(), Action.SET_INHERITED, step.seed())
+                        : step)
+                .map(step -> seed % 4 == 0 && step.number() % 8 == 2
                         ? new Step(step.number(), Action.ROLL_OUT, step.seed())
                         : step)
                 .map(step -> seed % 4 == 0 && step.number() % 8 == 4

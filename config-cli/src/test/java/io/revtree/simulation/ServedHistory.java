@@ -195,8 +195,13 @@ final class ServedHistory {
 
     private boolean isOverriddenAfter(Change change, String device, Cell cell) {
         return Cell.INHERITED_FIELDS.contains(cell.field())
-                && changes.stream().anyMatch(later -> later.step.number() > change.step.number() && !later.isTakenBack
-                        && later.after.inheritedBy(device).anyMatch(other -> other.field().equals(cell.field()) && later.cells.containsKey(other)));
+                && changes.stream()
+                        .anyMatch(later -> later.step.number() > change.step.number()
+                                && !later.isTakenBack
+                                && later.after
+                                        .inheritedBy(device)
+                                        .anyMatch(other ->
+                                                other.field().equals(cell.field()) && later.cells.containsKey(other)));
     }
 
     private void checkReceived(Change change) {
@@ -211,7 +216,7 @@ final class ServedHistory {
                                 || !head.devices().contains(path)
                                 || !(cell.isWithin(path) || change.readers.contains(path))
                                 || origin(cell).orElse(null) != change
-|| isOverriddenAfter(change, path, cell)
+                                || isOverriddenAfter(change, path, cell)
                                 || devices.hasReceived(address, cell.field(), change.after.get(cell)),
                         change,
                         "counts as applied, but",

@@ -1,7 +1,5 @@
 package io.revtree.simulation;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -13,6 +11,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A state of the simulated tree, or of a part of it, as a flat map. An unset field reads as the empty text. Immutable. */
@@ -79,14 +79,20 @@ record Values(SortedMap<Cell, String> cells) {
 
     /** Returns the cells that give a device its inheritable values: its own, or else those of its site or its profile. */
     Stream<Cell> inheritedBy(String device) {
-        List<String> strongestFirst = List.of(device, device.substring(0, device.indexOf("/devs")), "/profs/" + get(device, "prof"));
+        List<String> strongestFirst =
+                List.of(device, device.substring(0, device.indexOf("/devs")), "/profs/" + get(device, "prof"));
         return Cell.INHERITED_FIELDS.stream()
-                .map(field -> strongestFirst.stream().map(node -> new Cell(node, field)).filter(cells::containsKey).findFirst().orElse(new Cell(device, field)));
+                .map(field -> strongestFirst.stream()
+                        .map(node -> new Cell(node, field))
+                        .filter(cells::containsKey)
+                        .findFirst()
+                        .orElse(new Cell(device, field)));
     }
 
     /** Returns the values of a device with those that it inherits. */
     Values effective(String device) {
-        return within(device).with(inheritedBy(device).collect(Collectors.toMap(cell -> new Cell(device, cell.field()), this::get)));
+        return within(device)
+                .with(inheritedBy(device).collect(Collectors.toMap(cell -> new Cell(device, cell.field()), this::get)));
     }
 
     Values within(String place) {

@@ -86,11 +86,18 @@ class EarlierInstanceTest extends Campuses {
         Object instance = start(earlier, old, oldCalls);
         arrived(root);
 
-        closing(ConfigRoot.builder(store, root.head().schema().toBuilder().inherits("campus.Switch", "..").build()).load()).upgradeSchema("inherit");
+        closing(ConfigRoot.builder(
+                                store,
+                                root.head().schema().toBuilder()
+                                        .inherits("campus.Switch", "..")
+                                        .build())
+                        .load())
+                .upgradeSchema("inherit");
         setVlan(root, "s0", 2);
 
         await(() -> earlier.call(instance, "problem").toString().contains("requires inheritance"));
-        assertThatThrownBy(() -> earlier.call(old, "setField", "/", "note", "x")).hasMessageContaining("requires inheritance");
+        assertThatThrownBy(() -> earlier.call(old, "setField", "/", "note", "x"))
+                .hasMessageContaining("requires inheritance");
         assertThat(oldCalls).hasValue(1);
     }
 

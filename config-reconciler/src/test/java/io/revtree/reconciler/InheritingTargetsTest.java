@@ -1,28 +1,30 @@
 package io.revtree.reconciler;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.revtree.Migration;
-import io.revtree.status.TargetQuery;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import java.util.concurrent.BlockingQueue;
-import io.revtree.Region;
-import java.util.List;
-import io.revtree.Schema;
 import io.revtree.ConfigChange;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import io.revtree.ConfigRoot;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.Set;
-import io.revtree.status.TargetStatus;
-import org.junit.jupiter.api.Test;
-import java.util.Objects;
-import java.util.function.UnaryOperator;
+import io.revtree.Migration;
+import io.revtree.Region;
+import io.revtree.Schema;
 import io.revtree.layered.Group;
 import io.revtree.layered.Host;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
 class InheritingTargetsTest extends LayeredNets {
 
     private record Input(@Nullable Host wanted, @Nullable Host applied) {}
@@ -30,12 +32,14 @@ class InheritingTargetsTest extends LayeredNets {
     private final Map<String, Input> inputs = new ConcurrentHashMap<>();
 
     private Reconciler drive(ConfigRoot root, UnaryOperator<Reconciler.Builder<Host>> options) {
-        return closing(options.apply(Reconciler.builder(root, "push", HOSTS, Host.class).timeout(HANG)).start(target -> {
-            inputs.put(name(target), new Input(target.isRemoved() ? null : target.wanted(), target.applied()));
-            if (!target.isRemoved() && target.wanted().getMtu() == 666) {
-                throw new PermanentFailure("unfit");
-            }
-        }));
+        return closing(options.apply(
+                        Reconciler.builder(root, "push", HOSTS, Host.class).timeout(HANG))
+                .start(target -> {
+                    inputs.put(name(target), new Input(target.isRemoved() ? null : target.wanted(), target.applied()));
+                    if (!target.isRemoved() && target.wanted().getMtu() == 666) {
+                        throw new PermanentFailure("unfit");
+                    }
+                }));
     }
 
     private ConfigRoot driven(Schema.Builder schema) {
@@ -62,7 +66,9 @@ class InheritingTargetsTest extends LayeredNets {
     }
 
     private static List<String> due(ConfigRoot root) {
-        return root.reconcilers().targets("push", TargetQuery.PENDING).stream().map(TargetStatus::path).toList();
+        return root.reconcilers().targets("push", TargetQuery.PENDING).stream()
+                .map(TargetStatus::path)
+                .toList();
     }
 
     @Test
@@ -70,7 +76,11 @@ class InheritingTargetsTest extends LayeredNets {
         ConfigRoot root = driven(schema());
 
         commitReaching(1, root, branch -> branch.prepare(edit -> edit.setField("/groups/core", "mtu", 8000)));
-        assertThat(called(root)).containsOnlyKeys("core").extractingByKey("core").extracting(Input::wanted).isEqualTo(effective(root, "core"));
+        assertThat(called(root))
+                .containsOnlyKeys("core")
+                .extractingByKey("core")
+                .extracting(Input::wanted)
+                .isEqualTo(effective(root, "core"));
         commitReaching(2, root, branch -> branch.prepare(edit -> edit.setField("/groups/base", "dhcp", false)));
         assertThat(called(root)).containsOnlyKeys("core", "far");
     }
@@ -109,16 +119,20 @@ class InheritingTargetsTest extends LayeredNets {
     void theAppliedStateHasTheSecretOfALayerThatIsGone() {
         ConfigRoot root = stopped(sealed());
         var unused = root.prepare(edit -> {
-            edit.remove("/places/b");
-            Stream.of("core", "own").forEach(name -> edit.setField(host(name), "groups", null));
-            edit.remove("/groups/core");
-        }).submit();
+                    edit.remove("/places/b");
+                    Stream.of("core", "own").forEach(name -> edit.setField(host(name), "groups", null));
+                    edit.remove("/groups/core");
+                })
+                .submit();
         upgrade(root, sealed().sealWith(keys().withNewKey().publicKey()));
 
         drive(root, options -> options);
 
-        assertThat(called(root)).containsOnlyKeys("core", "far", "own")
-                .extractingByKeys("core", "far").map(input -> Objects.requireNonNull(input.applied).getPassword()).containsOnly("of-core");
+        assertThat(called(root))
+                .containsOnlyKeys("core", "far", "own")
+                .extractingByKeys("core", "far")
+                .map(input -> Objects.requireNonNull(input.applied).getPassword())
+                .containsOnly("of-core");
     }
 
     @Test
@@ -140,7 +154,8 @@ class InheritingTargetsTest extends LayeredNets {
 
         assertThat(called(root)).containsOnlyKeys("far");
         assertThat(own(root, Region.ALL, "main").targets()).isEqualTo(1);
-        assertThat(root.diff("main~1", "main").effective().changes(HOSTS)).anyMatch(change -> change.changedFieldPaths().contains("mtu"));
+        assertThat(root.diff("main~1", "main").effective().changes(HOSTS))
+                .anyMatch(change -> change.changedFieldPaths().contains("mtu"));
     }
 
     @Test
@@ -159,11 +174,18 @@ class InheritingTargetsTest extends LayeredNets {
     void aMigrationMakesDueOnlyTheHeirsWhoseValuesItChanges() {
         stopped(schema()).close();
         ConfigRoot root = closing(ConfigRoot.builder(store).load());
-        Migration dropping = Migration.to(edited("ports", DescriptorProto.Builder::removeField, Group.getDescriptor()).build()).drop("layered.Group.ports");
+        Migration dropping = Migration.to(edited("ports", DescriptorProto.Builder::removeField, Group.getDescriptor())
+                        .build())
+                .drop("layered.Group.ports");
         assertThatThrownBy(() -> root.migrate(dropping)).hasMessageContaining("revtree pause push");
         root.reconcilers().pause("push", "admin");
 
-        root.migrate(Migration.to(edited("mtu", (type, i) -> type.getFieldBuilder(i).setNumber(77), Group.getDescriptor(), Host.getDescriptor()).build()));
+        root.migrate(Migration.to(edited(
+                        "mtu",
+                        (type, i) -> type.getFieldBuilder(i).setNumber(77),
+                        Group.getDescriptor(),
+                        Host.getDescriptor())
+                .build()));
         assertThat(due(root)).isEmpty();
         assertThat(own(root, Region.ALL, "main").targets()).isZero();
 
@@ -171,7 +193,9 @@ class InheritingTargetsTest extends LayeredNets {
         assertThat(due(root)).containsExactly(host("core"));
         assertThat(own(root, Region.ALL, "main").targets()).isEqualTo(1);
         root.setField("/defaults", "mtu", 1);
-        assertThat(root.diff("main~3", "main").effective().changes(HOSTS)).extracting(ConfigChange::path).containsExactly(host("bare"));
+        assertThat(root.diff("main~3", "main").effective().changes(HOSTS))
+                .extracting(ConfigChange::path)
+                .containsExactly(host("bare"));
     }
 
     @Test
@@ -179,7 +203,8 @@ class InheritingTargetsTest extends LayeredNets {
         ConfigRoot root = net(schema());
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         closing(Reconciler.builder(root, "push", "/places/b/hosts/*", Host.class)
-                .start(target -> seen.add(target.references() + " " + target.view().get(host("bare"), Host.class).getMtu())));
+                .start(target -> seen.add(target.references() + " "
+                        + target.view().get(host("bare"), Host.class).getMtu())));
         await(() -> status(root).hasArrived());
 
         root.setField("/defaults", "mtu", 1501);
@@ -192,7 +217,8 @@ class InheritingTargetsTest extends LayeredNets {
     void aMovedHeirKeepsItsDevice() {
         ConfigRoot root = net(sealed());
         Set<String> sources = ConcurrentHashMap.newKeySet();
-        closing(Reconciler.builder(root, "push", HOSTS, Host.class).start(target -> Stream.ofNullable(target.movedFrom()).forEach(sources::add)));
+        closing(Reconciler.builder(root, "push", HOSTS, Host.class)
+                .start(target -> Stream.ofNullable(target.movedFrom()).forEach(sources::add)));
         await(() -> status(root).hasArrived());
 
         root.move(host("core"), host("spine"));

@@ -1,19 +1,20 @@
 package io.revtree.reconciler;
 
-import org.junit.jupiter.api.io.TempDir;
-import io.revtree.ConfigRoot;
-import com.google.protobuf.TextFormat;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import io.revtree.Keyring;
-import java.util.function.ObjIntConsumer;
-import io.revtree.Schema;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
+import io.revtree.ConfigRoot;
+import io.revtree.Keyring;
+import io.revtree.Schema;
 import io.revtree.layered.Host;
 import io.revtree.layered.Net;
+import java.nio.file.Path;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Base of tests with hosts that inherit from the defaults, their groups and their place. */
 abstract class LayeredNets extends Campuses {
 
@@ -52,7 +53,10 @@ abstract class LayeredNets extends Campuses {
     }
 
     final Schema.Builder sealed() {
-        return schema().secret("layered.Defaults.password").secret("layered.Group.password").secret(HOST + ".password").sealWith(keys().publicKey());
+        return schema().secret("layered.Defaults.password")
+                .secret("layered.Group.password")
+                .secret(HOST + ".password")
+                .sealWith(keys().publicKey());
     }
 
     final ConfigRoot net(Schema.Builder schema) {
@@ -74,7 +78,9 @@ abstract class LayeredNets extends Campuses {
         for (Descriptor type : types) {
             files.getFileBuilderList().stream()
                     .filter(file -> file.getPackage().equals("layered"))
-                    .forEach(file -> edit.accept(file.getMessageTypeBuilder(type.getIndex()), type.findFieldByName(field).getIndex()));
+                    .forEach(file -> edit.accept(
+                            file.getMessageTypeBuilder(type.getIndex()),
+                            type.findFieldByName(field).getIndex()));
         }
         return Schema.builder(files.build(), "layered.Net").anyTypes(files.build());
     }

@@ -1,31 +1,33 @@
 package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.revtree.FoundNode;
-import java.util.List;
-import io.revtree.ConfigTransaction;
-import com.google.protobuf.util.JsonFormat;
-import java.util.Random;
-import io.revtree.ConfigChange;
-import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.ArrayList;
-import io.revtree.ConfigRoot;
-import com.google.protobuf.Message;
+
 import com.google.gson.JsonArray;
-import java.util.LinkedHashSet;
-import java.util.stream.IntStream;
-import com.google.gson.JsonParser;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Set;
-import io.revtree.ConfigSnapshot;
-import java.util.Objects;
 import com.google.gson.JsonObject;
-import io.revtree.LeafOrigin;
+import com.google.gson.JsonParser;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
-import java.io.IOException;
+import io.revtree.FoundNode;
+import io.revtree.LeafOrigin;
 import io.revtree.layered.Group;
 import io.revtree.layered.Host;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Random edits of random layers, beside a model that computes every host from the whole tree in JSON. */
 class RandomLayersTest extends LayeredNets {
 
@@ -38,7 +40,9 @@ class RandomLayersTest extends LayeredNets {
         Random random = new Random(seed);
         boolean isDeep = seed % 2 == 0;
         ConfigRoot root = net(schema().inheritDeep(HOST, isDeep));
-        IntStream.range(0, GROUPS).forEach(i -> root.add("/groups", Group.newBuilder().setName("g" + i).build()));
+        IntStream.range(0, GROUPS)
+                .forEach(i ->
+                        root.add("/groups", Group.newBuilder().setName("g" + i).build()));
         Set<String> called = ConcurrentHashMap.newKeySet();
         closing(Reconciler.builder(root, "push", HOSTS, Host.class).start(target -> called.add(target.path())));
         await(() -> status(root).hasArrived());
@@ -57,30 +61,55 @@ class RandomLayersTest extends LayeredNets {
             ConfigSnapshot after = root.head();
             List<String> changed = new ArrayList<>();
             for (FoundNode host : after.effective().find(HOSTS).toList()) {
-                assertThat(json(host.message())).as("seed %d, step %d", seed, step).isEqualTo(model(after, host.path(), isDeep));
+                assertThat(json(host.message()))
+                        .as("seed %d, step %d", seed, step)
+                        .isEqualTo(model(after, host.path(), isDeep));
                 if (!json(host.message()).equals(model(before, host.path(), isDeep))) {
                     changed.add(host.path());
                     checkOrigins(after, host.path());
                 }
             }
             assertThat(called).as("seed %d, step %d", seed, step).containsExactlyInAnyOrderElementsOf(changed);
-            assertThat(root.diff(before.toString(), after.toString()).effective().changes(HOSTS)).extracting(ConfigChange::path).isEqualTo(changed);
+            assertThat(root.diff(before.toString(), after.toString())
+                            .effective()
+                            .changes(HOSTS))
+                    .extracting(ConfigChange::path)
+                    .isEqualTo(changed);
         }
     }
 
     private static void checkOrigins(ConfigSnapshot state, String host) {
         for (LeafOrigin leaf : state.effective().blame(host, FieldPath.NODE)) {
-            assertThat(state.getField(Objects.requireNonNullElse(leaf.layer(), host), leaf.field().toString()).json())
-                    .isEqualTo(state.effective().getField(host, leaf.field().toString()).json());
+            assertThat(state.getField(
+                                    Objects.requireNonNullElse(leaf.layer(), host),
+                                    leaf.field().toString())
+                            .json())
+                    .isEqualTo(state.effective()
+                            .getField(host, leaf.field().toString())
+                            .json());
         }
     }
 
     private static void edit(Random random, ConfigTransaction transaction) throws IOException {
         int group = random.nextInt(GROUPS);
-        String path = oneOf(random, "/defaults", "/places/a", "/groups/g" + group, "/groups/g" + group, host(oneOf(random, "bare", "core", "own", "far")));
-        JsonObject node = JsonParser.parseString("{mtu: %d, dns: [%s], ports: [%d], labels: {%s: '%s'}, ntp: {%s}, %s, vars: {a: %s}}".formatted(
-                        random.nextInt(3), oneOf(random, "a", "b", "a, b"), random.nextInt(2), oneOf(random, "a", "b", "''"), oneOf(random, "", "x"),
-                        oneOf(random, "", "burst: false", "server: x"), oneOf(random, "dhcp: false", "fixed: x"), free(random, 3)))
+        String path = oneOf(
+                random,
+                "/defaults",
+                "/places/a",
+                "/groups/g" + group,
+                "/groups/g" + group,
+                host(oneOf(random, "bare", "core", "own", "far")));
+        JsonObject node = JsonParser.parseString(
+                        "{mtu: %d, dns: [%s], ports: [%d], labels: {%s: '%s'}, ntp: {%s}, %s, vars: {a: %s}}"
+                                .formatted(
+                                        random.nextInt(3),
+                                        oneOf(random, "a", "b", "a, b"),
+                                        random.nextInt(2),
+                                        oneOf(random, "a", "b", "''"),
+                                        oneOf(random, "", "x"),
+                                        oneOf(random, "", "burst: false", "server: x"),
+                                        oneOf(random, "dhcp: false", "fixed: x"),
+                                        free(random, 3)))
                 .getAsJsonObject();
         node.keySet().removeIf(field -> random.nextBoolean());
         node.addProperty("name", path.substring(path.lastIndexOf('/') + 1));
@@ -129,8 +158,12 @@ class RandomLayersTest extends LayeredNets {
         if (stronger.has("dhcp") || stronger.has("fixed")) {
             weaker.keySet().removeAll(Set.of("dhcp", "fixed"));
         }
-        stronger.asMap().forEach((name, value) -> weaker.add(
-                name, isDeep && value instanceof JsonObject next && weaker.get(name) instanceof JsonObject old ? overlay(old, next, true) : value));
+        stronger.asMap()
+                .forEach((name, value) -> weaker.add(
+                        name,
+                        isDeep && value instanceof JsonObject next && weaker.get(name) instanceof JsonObject old
+                                ? overlay(old, next, true)
+                                : value));
         return weaker;
     }
 

@@ -98,14 +98,14 @@ final class Twin implements AutoCloseable {
     /** The sealed texts that the test has written. */
     final Set<String> commonSecrets = new HashSet<>();
 
-    /** Whether switches inherit from their profiles and sites, once the schema is upgraded. */
+    /** Whether switches inherit from their profiles and sites. */
     final boolean inherits;
 
     Twin(Keyring keys, boolean inherits) {
         this.inherits = inherits;
         this.keys = keys;
-        this.root = settings(
-                        ConfigRoot.builder(store, EstateTree.schema(EstateTree.EARLIER_ROOT, keys.publicKey(), false)))
+        this.root = settings(ConfigRoot.builder(
+                        store, EstateTree.schema(EstateTree.EARLIER_ROOT, keys.publicKey(), inherits)))
                 .formatVersion(2)
                 .salt(new byte[16])
                 .create(DynamicMessage.getDefaultInstance(EstateTree.EARLIER_ROOT));
