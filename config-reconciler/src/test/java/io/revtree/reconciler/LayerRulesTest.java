@@ -11,6 +11,7 @@ import io.revtree.InvalidSchemaException;
 import io.revtree.RuleViolationException;
 import io.revtree.Schema;
 import io.revtree.Violation;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.layered.Defaults;
 import io.revtree.layered.Group;
 import io.revtree.layered.Host;
@@ -19,6 +20,7 @@ import io.revtree.layered.Net;
 import io.revtree.layered.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -211,6 +213,16 @@ class LayerRulesTest extends LayeredNets {
                 .hasMessageContaining("inheritance of layered.Host from layered.Defaults: dns");
         assertThat(root.refresh().effective().get(host("bare"), Host.class).getDnsList())
                 .hasSize(2);
+    }
+
+    @Test
+    void aNumberCanNameALayer() {
+        ConfigRoot root = net(schema().inherits(HOST, "vlan"));
+        root.setField(host("bare"), "vlan", 7);
+
+        assertThat(Objects.requireNonNull(Bridge.CORE.heritage(root.head().effective(), host("bare")))
+                        .layers())
+                .containsExactly("/vlans/7");
     }
 
     @Test

@@ -14,6 +14,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -63,6 +66,19 @@ public final class GuessOptions {
         secrets.forEach(place -> Collections.addAll(words, SECRET, place));
         plain.forEach(place -> Collections.addAll(words, NO_SECRET, place));
         return words;
+    }
+
+    /** Makes the options at and below a place hold for another one, with which it shares a new field. */
+    void redirect(DataPlace from, DataPlace to) {
+        Pattern start = Pattern.compile("^" + Pattern.quote(from.path()) + "(?=$|[.\\[=])");
+        UnaryOperator<List<String>> redirected = options -> options.stream()
+                .map(option -> start.matcher(option).replaceFirst(Matcher.quoteReplacement(to.path())))
+                .distinct()
+                .toList();
+        maps = redirected.apply(maps);
+        keys = redirected.apply(keys);
+        secrets = redirected.apply(secrets);
+        plain = redirected.apply(plain);
     }
 
     /** Returns whether the objects at a place are maps. */
@@ -120,7 +136,7 @@ public final class GuessOptions {
                         place.path() + " is a key, which cannot be secret; give a table another one with " + KEY);
             }
         }
-        return new InferredChild(child.source(), child.name(), child.shape(), true, key);
+        return child.withKey(key);
     }
 
     /** Returns the field that is the merge key of a list: the chosen one, or else the guess. */

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The conditions under which a field of an heir takes the values of a layer's field with its name. Used once. */
@@ -73,7 +74,8 @@ final class PairCheck {
     private boolean refersAlike(FieldDescriptor heir, FieldDescriptor layer) {
         String ours = value(OwnerOption.REFERS_TO, heir);
         String theirs = value(OwnerOption.REFERS_TO, layer);
-        return ours.isEmpty() || theirs.isEmpty() || ours.startsWith("/") || theirs.startsWith("/")
+        boolean areRelative = Stream.of(ours, theirs).noneMatch(path -> path.isEmpty() || path.startsWith("/"));
+        return !areRelative
                 ? ours.equals(theirs)
                 : paths.targets(ours, heir.getContainingType())
                         .equals(paths.targets(theirs, layer.getContainingType()));

@@ -16,6 +16,7 @@ import io.revtree.store.BlobId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.SoftReference;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -138,6 +139,23 @@ public final class Node implements LeafValue<Node> {
     /** Returns whether both nodes have equal own fields. */
     public boolean ownEquals(Node other) {
         return Arrays.equals(bytes, ownFrom, ownTo, other.bytes, other.ownFrom, other.ownTo);
+    }
+
+    /** Returns whether both nodes have the same bytes in one of their own fields, without parsing the others. */
+    public boolean fieldEquals(Node other, int number) {
+        return field(number).equals(other.field(number));
+    }
+
+    private ByteBuffer field(int number) {
+        int from = ownTo;
+        int to = ownTo;
+        for (WireCursor field = new WireCursor(bytes, ownFrom, ownTo); field.next(); ) {
+            if (field.number() == number) {
+                from = Math.min(from, field.start());
+                to = field.position();
+            }
+        }
+        return ByteBuffer.wrap(bytes, from, to - from);
     }
 
     public boolean ownEquals(byte[] own) {
