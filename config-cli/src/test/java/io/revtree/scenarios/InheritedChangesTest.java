@@ -39,7 +39,7 @@ class InheritedChangesTest {
         assertThat(shell.run("set", "/defaults", "labels.owner=ops", "--dry-run")
                         .out()
                         .lines())
-                .endsWith(GROUP, "  ~ /hosts/a  labels[\"owner\"]: \"noc\" -> \"ops\"");
+                .endsWith(GROUP, "  ~ /hosts/a labels[\"owner\"]: \"noc\" -> \"ops\"");
         shell.run("set", "/defaults", "labels.owner=ops", "--propose");
         assertThat(shell.run("proposals", "1").out().lines()).contains(GROUP);
         assertThat(shell.run("schema", "--no-inherit-deep", "heirs.Host", "--dry-run")

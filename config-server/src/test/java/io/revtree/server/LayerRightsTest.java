@@ -26,10 +26,10 @@ import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,17 +74,19 @@ class LayerRightsTest {
         fleet.root.branch("back", "main").revert("main");
         Consumer<TreeService> apply =
                 caller -> caller.head("main").apply(files, new ApplyOptions(false, true, false), COMMIT, count -> {});
-        return Stream.concat(
-                        Stream.of(apply),
-                        Stream.of(
-                                        new Write.Revert("main"),
-                                        new Write.Restore(path, "main~1", null),
-                                        new Write.Undo(path),
-                                        new Write.Merge("back"),
-                                        new Write.CherryPick("back"))
-                                .<Consumer<TreeService>>map(
-                                        write -> caller -> caller.head("main").write(write, COMMIT)))
-                .toList();
+        List<Consumer<TreeService>> ways = new ArrayList<>();
+        ways.add(apply);
+        Write[] writes = {
+            new Write.Revert("main"),
+            new Write.Restore(path, "main~1", null),
+            new Write.Undo(path),
+            new Write.Merge("back"),
+            new Write.CherryPick("back")
+        };
+        for (Write write : writes) {
+            ways.add(caller -> caller.head("main").write(write, COMMIT));
+        }
+        return ways;
     }
 
     @Test
