@@ -55,6 +55,9 @@ class InferTest {
         revtree.file("devices/leaf1.yml", leaf);
         revtree.file(
                 "links.csv", "Type,Node,Node Interface,IP\nleaf,a,e1,x\nleaf,a,e2,y\nspine,b,e1,z\nspine,c,e1,w\n");
+        revtree.file("defaults.yaml", "mtu: 1500");
+        revtree.file("groups/web.yaml", "port: 80");
+        revtree.file("hosts/a.yaml", "groups: [europe, web]");
         List<Result> results = Files.readAllLines(Path.of("../docs/guides/existing-files.md")).stream()
                 .filter(line -> line.startsWith("revtree "))
                 .map(shell::run)
