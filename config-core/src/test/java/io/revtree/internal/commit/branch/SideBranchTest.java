@@ -226,7 +226,7 @@ class SideBranchTest {
     @Test
     void theChecksOfTheProgramDoNotApply() {
         TreeSettings.Builder refusing = new TreeSettings.Builder();
-        refusing.checks.add((commit, schemas, out) -> {
+        refusing.checks.add((commit, rules, stored, out) -> {
             throw new IllegalStateException("refused");
         });
 
