@@ -426,7 +426,7 @@ class SameAnswersTest {
                         "decided",
                         service -> service.head(null)
                                 .write(stale, new WriteOptions("m", true, null, decided, 1, "/items/a"))))
-                .endsWith("\"2\"}, null, null, [], [], null]");
+                .endsWith("\"2\"}, null, null, [], [], null, null, []]");
         assertThat(same("malformed", service -> service.head(null).write(assigning("/items/a", "n"), COMMIT)))
                 .contains("RequestException");
         assertThat(same("branch", service -> service.head("none").commit())).contains("RevisionNotFound");
