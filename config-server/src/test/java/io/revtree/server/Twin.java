@@ -99,7 +99,7 @@ final class Twin implements AutoCloseable {
     /** The sealed texts that the test has written. */
     final Set<String> commonSecrets = new HashSet<>();
 
-    /** Whether switches inherit from their profiles and sites. */
+    /** True if switches inherit from their profiles and sites. */
     final boolean inherits;
 
     Twin(Keyring keys, boolean inherits) {
