@@ -3,6 +3,7 @@ package io.revtree.cli.infer;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.ConfigChange;
 import io.revtree.Schema;
 import io.revtree.cli.draft.DataPlace;
 import io.revtree.cli.draft.InferredNames;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The search of an import for likely secrets that the schema does not mark. It judges each name once, however many nodes have it. */
+/** The search of a write for likely secrets that the schema does not mark. It judges each name once, however many nodes have it. */
 public final class UnmarkedSecrets {
     private static final int PLACES_SHOWN_MAX = 5;
     private static final int TEXTS_KEPT_MAX = 100;
@@ -47,6 +48,17 @@ public final class UnmarkedSecrets {
 
     /** Does the same for some nodes. */
     public static List<String> inNodes(Stream<Message> nodes, Schema schema) {
+        return warnings(places(nodes, schema));
+    }
+
+    /** Does the same for the places at which some changed nodes had no likely secret before. */
+    public static List<String> addedBy(List<ConfigChange> changes, Schema schema) {
+        Set<String> added = places(changes.stream().flatMap(change -> Stream.ofNullable(change.after())), schema);
+        added.removeAll(places(changes.stream().flatMap(change -> Stream.ofNullable(change.before())), schema));
+        return warnings(added);
+    }
+
+    private static Set<String> places(Stream<Message> nodes, Schema schema) {
         UnmarkedSecrets search = new UnmarkedSecrets(schema);
         nodes.forEach(node -> search.add(
                 node, search.shapes.computeIfAbsent(node.getDescriptorForType(), unused -> new DataShape())));
@@ -56,6 +68,10 @@ public final class UnmarkedSecrets {
             LikelySecrets.mark(shape, place);
             collect(shape, place, places);
         });
+        return places;
+    }
+
+    private static List<String> warnings(Set<String> places) {
         int more = places.size() - PLACES_SHOWN_MAX;
         return places.isEmpty()
                 ? List.of()

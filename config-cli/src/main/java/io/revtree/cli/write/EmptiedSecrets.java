@@ -1,6 +1,7 @@
 package io.revtree.cli.write;
 
 import io.revtree.Commit;
+import io.revtree.ConfigChange;
 import io.revtree.cli.format.CommitLines;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.Outcome;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The warning of secrets that an empty value has removed. A shell passes one if the command in {@code "$(…)"} has failed. */
 final class EmptiedSecrets {
-    private static final int NODES_MAX = 1_000;
 
     private EmptiedSecrets() {}
 
@@ -21,23 +21,16 @@ final class EmptiedSecrets {
      *
      * @param nextCommand spells a command for the same tree
      */
-    static List<String> of(TreeService service, Outcome outcome, UnaryOperator<String> nextCommand) {
+    static List<String> of(
+            List<ConfigChange> changes, TreeService service, Outcome outcome, UnaryOperator<String> nextCommand) {
         Commit made = outcome.commit();
-        List<String> places;
-        try {
-            places = (made == null ? outcome.changes().shown() : service.summary(made, null, NODES_MAX))
-                    .stream()
-                            .limit(NODES_MAX)
-                            .flatMap(change -> service.leaves(change).stream()
-                                    .filter(leaf -> leaf.subject().isSecret()
-                                            && !isEmpty(leaf.before())
-                                            && isEmpty(leaf.after()))
-                                    .map(leaf -> change.path() + " " + leaf.field()))
-                            .limit(2)
-                            .toList();
-        } catch (RuntimeException e) {
-            return List.of(); // a commit that has landed must not appear to fail
-        }
+        List<String> places = changes.stream()
+                .flatMap(change -> service.leaves(change).stream()
+                        .filter(leaf -> leaf.subject().isSecret() && !isEmpty(leaf.before()) && isEmpty(leaf.after()))
+                        .map(leaf -> change.path() + " " + leaf.field()))
+                .limit(2)
+                .toList();
+
         return places.isEmpty()
                 ? List.of()
                 : List.of("an empty value removes the secret " + Text.plain(places.get(0))

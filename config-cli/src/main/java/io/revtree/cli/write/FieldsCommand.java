@@ -3,9 +3,14 @@ package io.revtree.cli.write;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.revtree.Commit;
+import io.revtree.ConfigChange;
+import io.revtree.Schema;
 import io.revtree.Violation;
 import io.revtree.cli.command.TreeConnection;
 import io.revtree.cli.format.FormatConverter;
+import io.revtree.cli.infer.UnmarkedSecrets;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.Outcome;
 import io.revtree.service.request.Edit;
@@ -14,6 +19,7 @@ import io.revtree.service.text.Format;
 import io.revtree.service.text.TextInput;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +28,8 @@ import picocli.CommandLine.Parameters;
 
 /** A command that takes a path, and values for fields as arguments, as JSON or YAML, or on stdin. */
 abstract class FieldsCommand extends WriteCommand {
+
+    private static final int SEARCHED_NODES_MAX = 1_000;
 
     @Parameters(
             index = "1..*",
@@ -90,9 +98,27 @@ abstract class FieldsCommand extends WriteCommand {
 
     @Override
     protected final List<String> warnings(Outcome outcome, TreeConnection tree) {
-        return hasEmptyValue && !tree.head().schema().secretFields().isEmpty()
-                ? EmptiedSecrets.of(tree.service(), outcome, this::nextCommand)
-                : List.of();
+        Schema schema = tree.head().schema();
+        boolean mayEmpty = hasEmptyValue && !schema.secretFields().isEmpty();
+        boolean hasGuessedMarks = FileForm.hasPlainSpelling(schema.root().getFile());
+        if (!mayEmpty && !hasGuessedMarks) {
+            return List.of();
+        }
+        try {
+            Commit made = outcome.commit();
+            List<ConfigChange> changes = (made == null
+                            ? outcome.changes().shown()
+                            : tree.service().summary(made, null, SEARCHED_NODES_MAX))
+                    .stream().limit(SEARCHED_NODES_MAX).toList();
+            List<String> warnings =
+                    new ArrayList<>(hasGuessedMarks ? UnmarkedSecrets.addedBy(changes, schema) : List.of());
+            if (mayEmpty) {
+                warnings.addAll(EmptiedSecrets.of(changes, tree.service(), outcome, this::nextCommand));
+            }
+            return warnings;
+        } catch (RuntimeException e) {
+            return List.of(); // a commit that has landed must not appear to fail
+        }
     }
 
     /** Returns the write of the edit. */

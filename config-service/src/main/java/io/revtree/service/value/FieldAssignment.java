@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.json.FieldValues;
+import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.json.JsonSource;
@@ -41,6 +42,9 @@ public record FieldAssignment(String written, FieldPath path, String value) {
 
     /** A number that would lose its last digit, and may well be a version: 1.10. */
     private static final Pattern LAST_ZERO = Pattern.compile("-?(0|[1-9]\\d*)\\.\\d*0");
+
+    /** A number with an exponent, which may well be a hash or a password: 84e21. */
+    private static final Pattern LIKE_HEX = Pattern.compile("\\d++[eE]\\d++");
 
     /**
      * Splits an argument for a node of some type.
@@ -191,7 +195,7 @@ public record FieldAssignment(String written, FieldPath path, String value) {
         if (!type.getFullName().equals("google.protobuf.Value")) {
             return value.startsWith("{") || value.startsWith("[");
         }
-        refuseVersion(place);
+        refuseRespelled(place);
         return isNull() || FREE_JSON.matcher(value).matches();
     }
 
@@ -206,9 +210,20 @@ public record FieldAssignment(String written, FieldPath path, String value) {
         }
     }
 
-    private void refuseVersion(NestedValue place) {
+    /** Refuses a number that may be meant as a text. Scripts for schemas without plain_spelling rely on some of these. */
+    private void refuseRespelled(NestedValue place) {
         NestedValue above = place.above();
-        if (above != null && above.isFree() && LAST_ZERO.matcher(value).matches()) {
+        boolean keepsSpelling = FileForm.hasPlainSpelling(
+                Objects.requireNonNull(nodeOf(place).messageType()).getFile());
+        if (keepsSpelling
+                && LIKE_HEX.matcher(value).matches()
+                && FREE_JSON.matcher(value).matches()) {
+            throw RequestException.unfit(written
+                    + ": the value can be a number or a text; write the exponent with a +, or "
+                    + Arguments.quoted(written + "=\"" + (place.isSecret() ? "…" : value) + "\"") + " for the text");
+        }
+        if ((keepsSpelling || (above != null && above.isFree()))
+                && LAST_ZERO.matcher(value).matches()) {
             if (place.isSecret()) {
                 throw RequestException.unfit(
                         written
@@ -218,6 +233,11 @@ public record FieldAssignment(String written, FieldPath path, String value) {
                     + new BigDecimal(value).stripTrailingZeros().toPlainString() + " for the number, or "
                     + Arguments.quoted(written + "=\"" + value + "\"") + " for the text");
         }
+    }
+
+    private static NestedValue nodeOf(NestedValue place) {
+        NestedValue above = place.above();
+        return above == null ? place : nodeOf(above);
     }
 
     /** Refuses a key that was meant as a key and a path into its value, and names the argument that does so. */
