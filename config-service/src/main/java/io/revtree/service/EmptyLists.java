@@ -147,7 +147,7 @@ public final class EmptyLists {
     }
 
     /** Returns null if the layers are unknown: they are hidden, or a dry run adds the node. */
-    static @Nullable Heritage heritage(TreeState state, String path) {
+    public static @Nullable Heritage heritage(TreeState state, String path) {
         try {
             return state.heritage(path);
         } catch (RequestException | NodeNotFoundException e) {

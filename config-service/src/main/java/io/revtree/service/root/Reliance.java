@@ -16,7 +16,10 @@ import io.revtree.ConfigTransaction;
 import io.revtree.FieldPath;
 import io.revtree.FilePatterns;
 import io.revtree.folder.FolderReport;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.service.EmptyLists;
 import io.revtree.service.Outcome;
+import io.revtree.service.TreeState;
 import io.revtree.service.filter.PermittedConfirmations;
 import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.request.Edit;
@@ -42,11 +45,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the waiting commits that a write relies on. A write does not change a value that is in place already, so the rollback of the commit
- * that set the value takes it away from this writer too. For one write.
+ * that set the value takes it away from this writer too. The same holds for a value that the write lets a node inherit. For one write.
  *
  * @param before the head on which the write began
  */
-record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigSnapshot before) {
+record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranch branch, ConfigSnapshot before) {
     private static final Logger LOG = LoggerFactory.getLogger(Reliance.class);
 
     /** One value of a node, or with {@link FieldPath#NODE} the node's existence. */
@@ -59,7 +62,7 @@ record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigS
             boolean isOneValue = outcome.kind() == Outcome.Kind.COMMITTED
                     && edits.edits().size() == 1
                     && setsOneValue(edits.edits().get(0));
-            return isOneValue ? outcome : ofEdits(outcome, edits::edits, editor);
+            return isOneValue ? ofLayers(outcome) : ofEdits(outcome, edits::edits, editor);
         }
         if (write instanceof Write.Restore restore) {
             return of(outcome, waiting -> value -> upwards(value.path).anyMatch(spelled(restore.path())::equals));
@@ -81,7 +84,12 @@ record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigS
                                     .toString(),
                             merge.revision()));
         }
-        return outcome; // an undo takes back the newest change, so none of its values is in place
+        return ofLayers(outcome); // an undo takes back the newest change, so none of its values is in place
+    }
+
+    /** Returns the outcome of a write that has changed all the own values that it asks for. */
+    private Outcome ofLayers(Outcome outcome) {
+        return before.schema().layers().isEmpty() ? outcome : of(outcome, waiting -> value -> false);
     }
 
     /** Returns the outcome of edits, which are asked for only if a commit waits. */
@@ -206,7 +214,7 @@ record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigS
         ConfigDiff since = root.diff(waiting, after.id().toString());
         ConfigDiff written =
                 root.diff(after.id() + (isOwn ? "~1" : ""), after.id().toString());
-        Predicate<Value> isAsked = asked.apply(waiting);
+        Predicate<Value> isAsked = asked.apply(waiting).or(newlyInherited(after, written));
         AtomicBoolean holds = new AtomicBoolean();
         filter.diff(root.diff(waiting + "~1", waiting))
                 .forEach(change -> holds.set(holds.get()
@@ -216,13 +224,32 @@ record Reliance(ConfigRoot root, ReadFilter filter, ConfigBranch branch, ConfigS
         return holds.get();
     }
 
+    private Predicate<Value> newlyInherited(Commit made, ConfigDiff written) {
+        List<ConfigChange> changes = before.schema().layers().isEmpty()
+                ? List.of()
+                : filter.diff(written).changes(EmptyLists.NODES_MAX);
+        return changes.isEmpty()
+                ? value -> false
+                : among(new NewlyInherited(
+                                state(made.id() + "~1"), state(made.id().toString()))
+                        .by(changes)
+                        .map(offered -> new Value(offered.layer(), FieldPath.parse(offered.field()))));
+    }
+
+    private TreeState state(String revision) {
+        return new SnapshotState(root, root.at(revision), codec, filter);
+    }
+
     private boolean isIn(ConfigDiff diff, Value value) {
         return among(diff.changesWithin(value.path, 1)).test(value); // the node's own change comes first
     }
 
     private Predicate<Value> among(List<ConfigChange> changes) {
-        Map<String, List<Value>> byPath =
-                changes.stream().flatMap(this::values).collect(Collectors.groupingBy(Value::path));
+        return among(changes.stream().flatMap(this::values));
+    }
+
+    private static Predicate<Value> among(Stream<Value> values) {
+        Map<String, List<Value>> byPath = values.collect(Collectors.groupingBy(Value::path));
         return value -> byPath.getOrDefault(value.path, List.of()).stream()
                 .anyMatch(other -> value.field.startsWith(other.field) || other.field.startsWith(value.field));
     }

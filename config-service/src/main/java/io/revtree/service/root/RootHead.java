@@ -216,7 +216,7 @@ final class RootHead extends SnapshotState implements TreeHead {
     }
 
     private Reliance reliance(ConfigBranch target) {
-        return new Reliance(root, filter, target, snapshot);
+        return new Reliance(root, codec, filter, target, snapshot);
     }
 
     private EditRun editRun(Write.Edits edits) {
