@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -110,7 +109,7 @@ public final class ConfigDiff {
                 of(both.from(), both.to(), states.schemas, states.rules, states.similar).states, limits, refusal);
     }
 
-    private ComparedTrees whole() {
+    ComparedTrees whole() {
         return at(ConfigPath.ROOT);
     }
 
@@ -159,12 +158,11 @@ public final class ConfigDiff {
     }
 
     /** See {@link Bridge#forEachHeir}. */
-    boolean forEachHeir(Region readable, Consumer<ConfigChange> action) {
+    void forEachHeir(Region readable, Consumer<ConfigChange> action) {
         if (!states.schemas.inherits()) {
-            return false;
+            return;
         }
         EffectiveChange change = states.effective(states.trees.apply(ConfigPath.ROOT));
-        AtomicBoolean hasHidden = new AtomicBoolean();
         change.forEachHeir(pair -> {
             if (!pair.keepsOwn() && change.isReadableIn(pair.place(), readable.set())) {
                 ChangeKind kind = pair.before() == null
@@ -173,11 +171,8 @@ public final class ConfigDiff {
                 action.accept(new NodeChange(
                                 ConfigPath.parse(pair.place().toString()), kind, pair.before(), pair.after(), null)
                         .toConfigChange());
-            } else if (!pair.keepsOwn()) {
-                hasHidden.set(true);
             }
         });
-        return hasHidden.get();
     }
 
     /**

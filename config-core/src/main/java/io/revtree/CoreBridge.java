@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Bridge} to the package-private members of the public classes. It is loaded by its name. */
@@ -137,8 +138,13 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
-    public boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action) {
-        return diff.forEachHeir(readable, action);
+    public void forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action) {
+        diff.forEachHeir(readable, action);
+    }
+
+    @Override
+    public boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting) {
+        return change instanceof GuardedChange guarded && guarded.mayUncoverSecret(waiting);
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.revtree;
 
 import com.google.protobuf.ByteString;
 import io.revtree.internal.check.secrets.InheritedSecrets;
+import io.revtree.internal.check.secrets.SecretRoutes;
 import io.revtree.internal.check.secrets.TreeSecrets;
+import io.revtree.internal.commit.repository.ComparedTrees;
 import io.revtree.internal.tree.diff.ChangeSearch;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.inherit.EffectiveNode;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,5 +90,14 @@ record GuardedChange(
         return Stream.concat(
                 layers.map(LazyPath::toString),
                 ofSecrets.values().stream().map(layer -> layer.isIn(readable) ? layer.toString() : ""));
+    }
+
+    boolean mayUncoverSecret(Supplier<Stream<ConfigDiff>> waiting) {
+        return secrets != null
+                && trees.inherits()
+                && new SecretRoutes(secrets)
+                        .cross(
+                                new ComparedTrees(trees.before(), trees.after()),
+                                () -> waiting.get().map(ConfigDiff::whole));
     }
 }

@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.FieldPath;
 import io.revtree.Schema;
 import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
@@ -19,6 +20,7 @@ import io.revtree.service.access.Grant;
 import io.revtree.service.access.Protection;
 import io.revtree.service.request.Edit;
 import io.revtree.service.request.Passage;
+import io.revtree.service.request.Patch;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
@@ -33,6 +35,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LayerRightsTest {
     private final LayeredFleet fleet;
@@ -229,5 +233,67 @@ class LayerRightsTest {
                 .allMatch(each -> each.value() == null)
                 .asString()
                 .doesNotContain("HIDEOUT");
+    }
+
+    private Outcome writeWaiting(Write write, Grant... rights) {
+        return fleet.as("ann", rights)
+                .head("main")
+                .write(write, COMMIT.confirming(new Deadline(Duration.ofHours(1), null)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        /hosts/h1     | password=cover | /hosts/h1 | groups[+]=vault
+        /groups/core  | password=cover | /hosts/h1 | groups=["vault","core"]
+        /hosts/x      | groups=[]      | /hosts/x  | password=
+        /groups/vault | password=      | /hosts/h1 | groups[+]=vault
+        """)
+    void noRollbackUncoversASecret(String firstNode, String first, String secondNode, String second) {
+        fleet.commit("/hosts/x", "password=own");
+        Grant revealsCore = new Grant(List.of(), List.of(), List.of("/groups/core"), List.of(), Grant.ALL_BRANCHES);
+        writeWaiting(setOrClear(firstNode, first), HOSTS, GROUPS, revealsCore);
+
+        assertThatThrownBy(() -> write(setOrClear(secondNode, second), HOSTS, GROUPS, revealsCore))
+                .hasMessageContaining("its rollback could uncover");
+        fleet.root.confirmations().confirm("main");
+        assertThat(write(setOrClear(secondNode, second), HOSTS, GROUPS, revealsCore)
+                        .isCommitted())
+                .isTrue();
+    }
+
+    private static Write setOrClear(String path, String assignment) {
+        return assignment.equals("password=")
+                ? Write.Edits.of(new Edit.Update(path, new Patch.Value(FieldPath.parse("password"), null)))
+                : set(path, assignment);
+    }
+
+    @Test
+    void aWaitingCommitHoldsUpNoWriteThatCannotUncoverASecret() {
+        writeWaiting(set("/hosts/h1", "password=cover"), HOSTS);
+        writeWaiting(set("/groups/vault", "password=new", "mtu=2"), GROUPS);
+
+        assertThat(List.of(
+                        write(set("/hosts/h1", "mtu=1", "password=other"), HOSTS),
+                        write(set("/hosts/h2", "groups=[]"), HOSTS),
+                        write(set("/hosts/h1", "groups[+]=vault"), HOSTS, Grant.reading("/**"), REVEAL)))
+                .allMatch(Outcome::isCommitted);
+    }
+
+    @Test
+    void aNodeThatBeginsToInheritAWaitingValueReliesOnItsCommit() {
+        fleet.commit("/hosts/x", "groups=[\"core\",\"vault\"]");
+        writeWaiting(set("/groups/core", "mtu=1400"), GROUPS);
+
+        assertThat(fleet.commit("/hosts/h1", "note=inherited before").reliesOn())
+                .isEmpty();
+        assertThat(fleet.commit("/hosts/h3", "mtu=null").reliesOn()).hasSize(1);
+        assertThat(fleet.commit("/groups/vault", "mtu=null").reliesOn()).hasSize(1);
+        assertThat(fleet.commit("/hosts/h2", "mtu=7").reliesOn()).isEmpty();
+        assertThat(fleet.write(new Write.Undo("/hosts/h2"), COMMIT).reliesOn()).hasSize(1);
+        assertThat(fleet.write(
+                                Write.Edits.of(new Edit.Add("/hosts", node("Host", "id: 'n' groups: 'core'"), true)),
+                                COMMIT)
+                        .reliesOn())
+                .hasSize(1);
     }
 }

@@ -7,7 +7,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.Commit;
 import io.revtree.CommitId;
-import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
 import io.revtree.status.DeadlineStatus;
@@ -120,7 +119,7 @@ final class Twin implements AutoCloseable {
         root.close();
         root = settings(ConfigRoot.builder(store, EstateTree.schema(EstateTree.ROOT, keys.publicKey(), inherits)))
                 .load();
-        (inherits ? root.with(CommitOptions.standard().keepViolations()) : root).upgradeSchema("rename two fields");
+        root.upgradeSchema("rename two fields");
         noteCommits();
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.CommitGuard;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
@@ -45,6 +46,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of the public classes that only Revtree's own modules may call. Here they add no public name, which would be for ever. */
@@ -224,12 +227,11 @@ public interface Bridge {
     /** Returns whether the schema of either side of a difference has inheritance. */
     boolean inherits(ConfigDiff diff);
 
-    /**
-     * Passes on the effective change of each heir that a caller may read with all its layers, in path order.
-     *
-     * @return whether other heirs change too
-     */
-    boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action);
+    /** Passes on the effective change of each heir that a caller may read with all its layers, in path order. */
+    void forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action);
+
+    /** Returns whether a node may inherit another secret after a change, once one of some waiting changes is rolled back. */
+    boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting);
 
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);

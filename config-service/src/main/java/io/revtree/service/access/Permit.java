@@ -2,6 +2,7 @@ package io.revtree.service.access;
 
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
+import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.InvalidPathException;
@@ -11,6 +12,7 @@ import io.revtree.service.access.Identity.Ceiling;
 import io.revtree.service.request.RequestException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rights of one caller at one moment: those of the policy, cut down to the caller's role. Immutable. */
@@ -101,6 +103,19 @@ public final class Permit {
     /** Returns the nodes that the caller may change on a branch; {@link Region#NONE} if it may not write there. */
     public Region writable(String branch) {
         return caller.ceiling() == Ceiling.READ ? Region.NONE : rights == null ? Region.ALL : rights.writable(branch);
+    }
+
+    /** Returns the whole changes of the commits that can still be rolled back on a branch. */
+    public Stream<ConfigDiff> waitingChanges(String branch) {
+        return access.root().confirmations().unconfirmed().stream()
+                .filter(waiting -> waiting.branch().equals(branch))
+                .map(waiting -> access.root()
+                        .diff(waiting.commit() + "~1", waiting.commit().toString()));
+    }
+
+    /** Returns whether the caller may read all secrets of the tree. */
+    public boolean revealsAll() {
+        return readsAll() && revealable().extent(access.root().head(), "/") == Region.Extent.ALL;
     }
 
     /** Returns whether the caller may change anything on any branch. */

@@ -71,12 +71,13 @@ public final class ReadFilter {
     public @Nullable HeirChanges heirs(ConfigDiff whole) {
         HeirGrouping groups = new HeirGrouping(change -> Bridge.leaves(
                 root.schemaOf(Objects.requireNonNull(change.after()).getDescriptorForType()), change));
-        // Whether a hidden heir changes would confirm a guess of its values, so the answer goes by the rights alone.
-        boolean unused = Bridge.CORE.forEachHeir(whole, readable, change -> {
+        Bridge.CORE.forEachHeir(whole, readable, change -> {
             if (change.kind() == ChangeKind.UPDATE) {
                 groups.add(change, whole.changesWithin(change.path(), 1));
             }
         });
+        // The news that a hidden heir changes would confirm a guess of its values, so the answer goes by the rights
+        // alone.
         return groups.result(!permit.readsAll());
     }
 

@@ -3,6 +3,7 @@ package io.revtree.service.filter;
 import io.revtree.CommitGuard;
 import io.revtree.CommitOptions;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.access.Permit;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
@@ -51,6 +52,7 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
         }
         if (permit.isByRules()) {
             checkLayers(change);
+            checkRollbacks(change);
         }
         if (passage == Passage.DIRECT) {
             permit.protections(branch).forEach(each -> checkProtection(change, each.region()));
@@ -68,6 +70,16 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
                         ? "let a node inherit a secret from " + HIDDEN
                         : (mayRead(layer) ? "reveal the secrets of " : "read ") + layer
                                 + ", from which this change lets a node inherit");
+    }
+
+    /** Nothing refuses a rollback, so the write that it would turn into a gain is refused instead. */
+    private void checkRollbacks(Change change) {
+        if (Bridge.CORE.mayUncoverSecret(change, () -> permit.waitingChanges(written)) && !permit.revealsAll()) {
+            throw new RequestException(
+                    RequestException.Reason.FORBIDDEN,
+                    "a waiting commit also changes layers or inherited secrets, and after this change its rollback could uncover a secret;"
+                            + " wait until that commit is confirmed or rolled back, or ask an admin");
+        }
     }
 
     private void checkProtection(Change change, Region region) {

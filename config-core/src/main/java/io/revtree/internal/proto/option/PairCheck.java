@@ -64,7 +64,7 @@ final class PairCheck {
         if (!typeOf(heir).equals(typeOf(layer))) {
             return "their types are %s and %s; give both one type".formatted(typeOf(heir), typeOf(layer));
         } else if (!value(OwnerOption.SECRET, heir).equals(value(OwnerOption.SECRET, layer))) {
-            return "only one is a secret; mark both";
+            return "only one is a secret; mark that field in the heir and all its layers";
         } else if (!refersAlike(heir, layer)) {
             return "they do not refer to the same container; give both that refers_to";
         }
