@@ -59,6 +59,8 @@ type TextError = Schemas['Problem'] & Required<Pick<Schemas['Problem'], 'line' |
 type Deadline = Schemas['Deadline'];
 type Proposal = Schemas['Proposal'];
 type Review = Schemas['Review'] & {change: Preview};
+type ReviewComment = Schemas['Comment'];
+type WaitingPaths = Schemas['WaitingPaths'];
 
 // Reconcilers
 type Reconciler = Schemas['Reconciler'];

@@ -158,6 +158,8 @@ public final class ConfigDiff {
         return states.schemas.inherits();
     }
 
+GuardedChange asChange() { return new GuardedChange(states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false); }
+
     /** See {@link Bridge#forEachHeir}. */
     boolean forEachHeir(Region readable, Consumer<ConfigChange> action) {
         if (!states.schemas.inherits()) {

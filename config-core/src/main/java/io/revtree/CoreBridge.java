@@ -1,5 +1,6 @@
 package io.revtree;
 
+import io.revtree.internal.bridge.ChangedPlace;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.EventRecords;
@@ -135,6 +136,12 @@ final class CoreBridge implements Bridge {
     public boolean inherits(ConfigDiff diff) {
         return diff.inherits();
     }
+
+@Override
+public CommitGuard.Change asChange(ConfigDiff diff) { return diff.asChange(); }
+
+@Override
+public Collection<ChangedPlace> places(CommitGuard.Change change, Region in) { return ((GuardedChange) change).places(in); }
 
     @Override
     public boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action) {

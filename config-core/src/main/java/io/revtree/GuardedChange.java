@@ -1,5 +1,8 @@
 package io.revtree;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import io.revtree.internal.bridge.ChangedPlace;
 import com.google.protobuf.ByteString;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.TreeSecrets;
@@ -44,7 +47,18 @@ record GuardedChange(
                         null);
     }
 
-    /** A hook's edit of an heir must not hide what the author has changed in its layers. */
+    /** Returns the places with own changes, and then those that only inherit one. */
+Collection<ChangedPlace> places(Region in) {
+Map<ConfigPath, ChangedPlace> found = new LinkedHashMap<>();
+ChangeSearch.forEach(trees.before(), trees.after(), in.set(), skipped, path -> found.put(path, place(path, true)));
+if (trees.inherits()) {
+ChangeSearch.forEach(trees.from(), trees.to(), in.set(), skipped.and(this::inheritsAlike), path -> found.putIfAbsent(path, place(path, false))); }
+return found.values(); }
+
+private ChangedPlace place(ConfigPath path, boolean isOwn) {
+return new ChangedPlace(path, isOwn, region -> trees.after().rootIn(region.set()).at(path).has()); }
+
+/** A hook's edit of an heir must not hide what the author has changed in its layers. */
     private boolean inheritsAlike(ConfigPath path) {
         if (trees.after().isContainer(path)) {
             return false;

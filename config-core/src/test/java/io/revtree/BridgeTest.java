@@ -67,7 +67,7 @@ class BridgeTest {
                     "DeadlineProtos",
                     "LeaseKeeper",
                     "LedgerProtos",
-                    "ProposalProtos",
+                    "CommentProtos", "ProposalComments", "ProposalProtos",
                     "ProposalRecords",
                     "ProposedCommits"));
 

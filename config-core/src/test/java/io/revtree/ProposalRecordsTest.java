@@ -1,5 +1,7 @@
 package io.revtree;
 
+import org.junit.jupiter.api.Tag;
+import io.revtree.proposal.CommentProtos.StoredComment;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,6 +71,22 @@ class ProposalRecordsTest {
     }
 
     @Test
+@Tag("ci")
+void commentsAreBoundedAndEndWithTheMemoryOfTheirProposal() {
+StoredComment comment = StoredComment.newBuilder().setText("x").build();
+Entry full = open("anna"); Entry kept = open("anna");
+records.comments().add(kept, comment);
+for (int i = 0; i < 1_000; i++) { records.comments().add(full, comment); }
+assertThatThrownBy(() -> records.comments().add(full, comment)).hasMessageContaining("1000 comments");
+assertThat(records.comments().recent()).hasSize(200).allMatch(each -> each.getText().isEmpty());
+
+records.reject(full, Entry.getDefaultInstance());
+for (int i = 0; i < 200; i++) { records.reject(open("anna"), Entry.getDefaultInstance()); }
+root.prune(Retention.latestAndTagged());
+assertThat(records.comments().on(full)).isEmpty();
+assertThat(records.comments().on(kept)).hasSize(1); }
+
+@Test
     void approvalsOfAnEarlierChangeMakeRoom() {
         Entry entry = open("anna");
         for (int i = 0; i < 32; i++) {

@@ -1,5 +1,6 @@
 package io.revtree.cli;
 
+import io.revtree.cli.proposal.CommentCommand;
 import io.revtree.cli.admin.BackupCommand;
 import io.revtree.cli.admin.CompressCommand;
 import io.revtree.cli.admin.CopyCommand;
@@ -116,7 +117,8 @@ final class Commands {
             new Group("Review")
                     .with("propose", ProposeCommand.class)
                     .with("proposals", ProposalsCommand.class)
-                    .with("approve", ApproveCommand.class)
+                    .with("comment", CommentCommand.class)
+.with("approve", ApproveCommand.class)
                     .with("reject", RejectCommand.class)
                     .with("land", LandCommand.class),
             new Group("Confirmed commits")

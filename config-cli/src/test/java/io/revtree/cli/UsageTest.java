@@ -55,7 +55,7 @@ class UsageTest {
                 "revert",
                 "propose",
                 "proposals",
-                "approve",
+                "comment", "approve",
                 "reject",
                 "land",
                 "confirm",

@@ -1,5 +1,7 @@
 package io.revtree.simulation;
 
+import io.revtree.service.access.Identity;
+import io.revtree.service.Proposals;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -83,7 +85,8 @@ final class Installation implements AutoCloseable {
         Schema schema = (actions.contains(Action.SET_IDENTITY) ? types : types.unique("Dev.ip")).build();
         String empty = """
                 {"sites": [{"name": "a"}, {"name": "b"}], "profs": [{"name": "core", "mtu": "1500"}, {"name": "edge", "mtu": "1500"}]}""";
-        ConfigRoot.builder(store, schema)
+        if (actions.contains(Action.REVIEW_TOGETHER)) { empty = empty.replace("}]}", "}, {\"name\": \"of-a\"}, {\"name\": \"of-b\"}]}"); }
+ConfigRoot.builder(store, schema)
                 .clock(clock)
                 .compress(false)
                 .create(new JsonCodec(schema.root()).read(empty, schema.root()))
@@ -109,7 +112,10 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    void startNotifications() {
+    /** Returns the proposals as a token with the role write sees them. */
+Proposals proposalsOf(String token) { return service.as(access.permit(new Identity(token, Identity.Ceiling.WRITE), Audit.NONE)).proposals(); }
+
+void startNotifications() {
         receiver = new RecordingReceiver();
         earlierEvents = storedEvents();
         notifier = new Notifier(
@@ -123,7 +129,8 @@ final class Installation implements AutoCloseable {
                         root.refresh().log().map(commit -> "commit https://page/commit/" + commit.id()),
                         root.confirmations().takenBack().stream()
                                 .map(each -> "rollback https://page/commit/" + each.commit()),
-                        root.proposalRecords().list().stream()
+                        root.proposalRecords().list().stream().filter(each -> !root.proposalRecords().comments().on(each).isEmpty()).map(each -> "comment https://page/proposals/" + each.getId()),
+root.proposalRecords().list().stream()
                                 .map(each -> "proposal.opened https://page/proposals/" + each.getId()))
                 .flatMap(each -> each)
                 .toList();

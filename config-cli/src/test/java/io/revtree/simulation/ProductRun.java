@@ -218,7 +218,8 @@ final class ProductRun {
             case PROPOSE -> proposals.propose(step);
             case AMEND -> proposals.amend(step);
             case APPROVE -> proposals.approve(step);
-            case LAND -> proposals.land(step);
+            case REVIEW_TOGETHER -> proposals.reviewTogether(step);
+case LAND -> proposals.land(step);
             case EXPORT -> folder.export(step);
             case FOREIGN_EXPORT -> folder.exportElsewhere(step);
             case EDIT_FILE -> folder.edit(step);
@@ -292,7 +293,8 @@ final class ProductRun {
         devices.checkEqual(product.plain(MAIN));
         hosts.finish();
         restUntilNextStep();
-        product.checkNotifications();
+        proposals.checkComments();
+product.checkNotifications();
         product.checkSecrets();
     }
 

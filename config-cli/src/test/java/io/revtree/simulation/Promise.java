@@ -24,7 +24,7 @@ enum Promise {
     /** With waves, a harmful value is on one device at a time, unless an admin passes a wave. */
     CANARY_COMES_FIRST,
 
-    /** A receiver hears once of each commit, proposal and rollback that the store still has. */
+    /** A receiver hears once of each commit, proposal, comment and rollback that the store still has. */
     EVENTS_ARRIVE,
     /** A named migration never runs again on its branch. */
     MIGRATIONS_RUN_ONCE,

@@ -1,5 +1,6 @@
 package io.revtree.proposal;
 
+import io.revtree.internal.workflow.proposal.ProposalComments;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
@@ -59,6 +60,7 @@ public final class ProposalRecords implements Workflow {
     private final BiConsumer<String, Duration> deleteBranch;
     private final ProposalEntries entries;
     private final Landings landings;
+private final ProposalComments comments;
 
     /** @param deleteBranch deletes a branch with a grace */
     public ProposalRecords(Repository repository, BiConsumer<String, Duration> deleteBranch) {
@@ -66,6 +68,7 @@ public final class ProposalRecords implements Workflow {
         this.deleteBranch = deleteBranch;
         this.entries = new ProposalEntries(repository);
         this.landings = new Landings(repository, entries);
+this.comments = new ProposalComments(repository, entries);
     }
 
     /** Returns whether the tree's format can hold proposals. If not, reads find none. */
@@ -78,7 +81,15 @@ public final class ProposalRecords implements Workflow {
         return repository.settings().author();
     }
 
-    /** Returns the commits that a merge would bring. */
+    public ProposalComments comments() { return comments; }
+
+/** Stops release 0.4 from using proposals while protections require approvers. It is let in again only if no proposal is open. */
+public void markRequiredApprovers(boolean exist) { if (areSupported()) { entries.markRequiredApprovers(exist); } }
+
+/** Returns the id of the change for which an approval was given. */
+public static String changeOf(Approval approval) { return approval.getPartialChange().isEmpty() ? approval.getChange() : approval.getPartialChange(); }
+
+/** Returns the commits that a merge would bring. */
     public ProposedCommits commits(CommitId merged, CommitId into) {
         return ProposedCommits.of(repository.commits(), merged, into);
     }
@@ -191,10 +202,10 @@ public final class ProposalRecords implements Workflow {
             all.removeIf(each -> haveOneApprover(each, approval));
             if (all.size() >= APPROVALS_MAX) {
                 all.remove(all.stream()
-                        .filter(each -> !each.getChange().equals(approval.getChange()))
+                        .filter(each -> !changeOf(each).equals(changeOf(approval)))
                         .findFirst()
                         .orElseThrow(() -> new LimitExceededException(
-                                "/", "the change has " + APPROVALS_MAX + " approvals, and takes no more; land it")));
+                                "/", "the change has " + APPROVALS_MAX + " approvals, and takes no more; land it, or split it if paths still wait")));
             }
             return old.clearApprovals().addAllApprovals(all).addApprovals(approval);
         }));
@@ -250,11 +261,12 @@ public final class ProposalRecords implements Workflow {
         return entry.getState() == Entry.State.LANDED && entry.getReason().equals(ROLLED_BACK);
     }
 
-    /** Settles all landings, whose commits a prune could drop. Damaged records do not stop a prune. */
+    /** Settles all landings, whose commits a prune could drop, and drops the comments of forgotten proposals. Damaged records do not stop a prune. */
     @Override
     public void beforePrune() {
         try {
             List<Entry> unused = list();
+if (areSupported()) { comments.removeOrphans(); }
         } catch (ConfigException e) {
             LOG.warn("the proposals cannot be settled before the prune: {}", e.getMessage());
         }

@@ -604,7 +604,7 @@ public final class RevtreeServer implements AutoCloseable {
             RootService service = new RootService(root, isStrict);
             AuditLog audit = new AuditLog(isBehindProxy, metrics == null ? event -> {} : metrics.auditCounter());
             Access access =
-                    new Access(root, policies, earlier -> trusted.hasRemoved(earlier) ? null : known.current(earlier));
+                    new Access(root, policies, earlier -> trusted.hasRemoved(earlier) ? null : known.current(earlier)).served();
             Admissions admissions = new Admissions(callers, access, service, audit);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches();

@@ -53,7 +53,9 @@ final class GuardedNetwork implements AutoCloseable {
                 .build();
     }
 
-    /** Puts a policy in force, with the rights of users by their names. */
+    void enforce(AccessPolicy inForce) { policy = inForce; }
+
+/** Puts a policy in force, with the rights of users by their names. */
     void enforce(Map<String, List<Grant>> grants, Protection... protections) {
         policy = new AccessPolicy() {
             @Override

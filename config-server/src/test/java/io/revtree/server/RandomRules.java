@@ -47,7 +47,8 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
         List<Protection> protections = new ArrayList<>();
         for (int more = random.nextInt(3); more > 0; more--) {
             List<String> paths = random.nextInt(4) == 0 ? first.subList(0, 1) : patterns(random, 1, 2);
-            protections.add(new Protection(pick(random, List.of("main", "main", "team/*")), paths, 1));
+            List<String> required = more == 2 ? List.of("token:" + CALLER) : List.of();
+protections.add(new Protection(pick(random, List.of("main", "main", "team/*")), paths, 1, required));
         }
         Random own = new Random(grants.toString().hashCode());
         List<String> driven = Stream.generate(() -> pattern(own, pick(own, DriveCheck.SWITCHES)))
@@ -139,7 +140,13 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
         return protections.stream().anyMatch(each -> covers(each.branch(), branch) && matches(each.paths(), node));
     }
 
-    private Stream<Grant> writingOn(String branch) {
+    /** Returns whether a node has the approvals that it needs. Only the caller is ever required, and the others may approve everything. */
+boolean isApproved(String branch, String node, List<String> approvers) {
+boolean byCaller = approvers.contains(CALLER) && mayApprove(node);
+boolean isCounted = approvers.stream().anyMatch(name -> !name.equals(CALLER)) || (byCaller && protections.stream().allMatch(each -> each.required().isEmpty()));
+return protections.stream().filter(each -> covers(each.branch(), branch) && matches(each.paths(), node)).allMatch(each -> isCounted && (byCaller || each.required().isEmpty())); }
+
+private Stream<Grant> writingOn(String branch) {
         return ofCaller.stream()
                 .filter(grant ->
                         !grant.write().isEmpty() && grant.branches().stream().anyMatch(name -> covers(name, branch)));

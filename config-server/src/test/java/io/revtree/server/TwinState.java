@@ -1,5 +1,6 @@
 package io.revtree.server;
 
+import io.revtree.proposal.CommentProtos.StoredComment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -30,7 +31,7 @@ record TwinState(
         Map<CommitId, List<Object>> waiting,
         Map<String, String> reconcilers,
         Map<String, Object> targets,
-        Map<Long, Entry> proposals) {
+        Map<Long, Entry> proposals, List<StoredComment> comments) {
 
     static TwinState of(Twin twin) {
         Map<String, String> reconcilers = new TreeMap<>();
@@ -52,7 +53,7 @@ record TwinState(
                 waiting,
                 reconcilers,
                 targets,
-                twin.root().proposalRecords().list().stream().collect(Collectors.toMap(Entry::getId, entry -> entry)));
+                twin.root().proposalRecords().list().stream().collect(Collectors.toMap(Entry::getId, entry -> entry)), twin.root().proposalRecords().list().stream().flatMap(entry -> twin.root().proposalRecords().comments().on(entry).stream()).toList());
     }
 
     /** Fails unless the caller may make all changes from this state to a later one. */
@@ -79,7 +80,8 @@ record TwinState(
                         .allMatch(node -> rules.mayWrite((String) status.get(0), node));
             }
         });
-        assertThat(after.proposals.keySet()).containsAll(proposals.keySet());
+        assertThat(after.comments).containsAll(comments);
+assertThat(after.proposals.keySet()).containsAll(proposals.keySet());
         proposals.forEach(
                 (id, entry) -> checkProposal(entry, Objects.requireNonNull(after.proposals.get(id)), twin, rules));
         if (after.branches.equals(branches)) {
@@ -128,8 +130,8 @@ record TwinState(
                             || EstateTree.layers(path, was.get(path)).contains(layer)));
             nodes.addAll(changed(EstateTree.effective(was), EstateTree.effective(now)));
         }
-        if (owner == null && !request.names("rollback") && !hasApprovedLanding(after, to)) {
-            assertThat(nodes).as("the changed nodes of " + branch).noneMatch(node -> rules.isProtected(branch, node));
+        if (owner == null && !request.names("rollback") ) {
+            assertThat(nodes).as("the changed nodes of " + branch).allMatch(node -> rules.isApproved(branch, node, approversOf(after, to)));
         }
         assertThat(twin.root().mergeBase(start.toString(), to.id().toString()).id())
                 .as("the commit that the new head of " + branch + " descends from")
@@ -148,13 +150,13 @@ record TwinState(
         return nodes;
     }
 
-    private boolean hasApprovedLanding(TwinState after, Commit commit) {
-        return proposals.values().stream()
-                .anyMatch(open -> open.getApprovalsCount() > 0
-                        && Objects.requireNonNull(after.proposals.get(open.getId()))
-                                .getCommit()
-                                .equals(commit.id().toString()));
-    }
+/** Returns the approvers of the proposal that a commit lands. */
+private static List<String> approversOf(TwinState after, Commit commit) {
+return after.proposals.values().stream().filter(entry -> entry.getCommit().equals(commit.id().toString())).flatMap(entry -> entry.getApprovalsList().stream()).map(approval -> approval.getApprover()).toList(); }
+
+private static boolean approvesAPart(Set<String> nodes, String into, RandomRules rules) {
+List<String> guarded = nodes.stream().filter(node -> rules.isProtected(into, node)).toList();
+return guarded.isEmpty() || guarded.stream().anyMatch(rules::mayApprove); }
 
     /** Returns whether the caller has made a proposal, may write all of its change, or may approve it. */
     private boolean hasPartIn(Entry proposal, Twin twin, RandomRules rules) {
@@ -166,19 +168,20 @@ record TwinState(
         return proposal.getProposer().equals(RandomRules.CALLER)
                 || nodes.stream().allMatch(node -> rules.mayWrite(into, node))
                 || (nodes.stream().allMatch(rules::mayRead)
-                        && nodes.stream().anyMatch(rules::mayApprove)
-                        && nodes.stream().allMatch(node -> rules.mayApprove(node) || !rules.isProtected(into, node)));
+                        && nodes.stream().anyMatch(rules::mayApprove) && approvesAPart(nodes, into, rules));
     }
 
-    /** Checks a new approval, and the rejection of another's proposal. */
+    /** Checks a new approval or comment, and the rejection of another's proposal. */
     private void checkProposal(Entry before, Entry after, Twin twin, RandomRules rules) {
         boolean isOwn = before.getProposer().equals(RandomRules.CALLER);
         boolean isRejected = before.getState() != after.getState() && after.getState() == Entry.State.REJECTED;
         boolean isApproved = after.getState() == Entry.State.OPEN
                 && !before.getApprovalsList().equals(after.getApprovalsList());
         assertThat(isApproved && isOwn).as("an approval by the proposer").isFalse();
-        if (isApproved || (isRejected && !isOwn)) {
-            Commit head = Objects.requireNonNull(branches.get(before.getBranch()));
+        boolean isDecided = isApproved || (isRejected && !isOwn);
+if (isDecided || !comments.containsAll(twin.root().proposalRecords().comments().on(after))) {
+            Commit head = branches.get(before.getBranch());
+if (head == null || !branches.containsKey(before.getInto())) { assertThat(isDecided).as("a decision on a proposal without its branches").isFalse(); return; }
             Set<String> nodes = changedNodes(
                     twin,
                     twin.root()
@@ -188,9 +191,8 @@ record TwinState(
             // A change that the target has got meanwhile is not the proposal's any more.
             nodes.retainAll(changed(twin.nodes(before.getInto()), twin.nodes(head.id())));
             assertThat(nodes).as("the nodes of a reviewed proposal").allMatch(rules::mayRead);
-            assertThat(nodes)
-                    .as("the protected nodes of a reviewed proposal")
-                    .allMatch(node -> rules.mayApprove(node) || !rules.isProtected(before.getInto(), node));
+            
+assertThat(!isDecided || approvesAPart(nodes, before.getInto(), rules)).as("the right to approve a part of %s", nodes).isTrue();
         }
     }
 

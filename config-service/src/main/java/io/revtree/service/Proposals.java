@@ -60,7 +60,15 @@ public interface Proposals {
      */
     Review approve(long id, ChangeId expect, int changesMax);
 
-    /** Ends a proposal without landing it. */
+    /**
+ * Adds a comment to an open proposal.
+ *
+ * @param expect the id of the change that the comment is about; null for the present one
+ * @throws io.revtree.UnexpectedChangeException if the proposal would make another change
+ */
+Review.Comment comment(long id, String text, @Nullable ChangeId expect);
+
+/** Ends a proposal without landing it. */
     Proposal reject(long id, @Nullable String reason);
 
     /**

@@ -211,19 +211,16 @@ class ProposalsTest {
     }
 
     @Test
-    void anApproverCoversAllProtectedPathsAndTheStrictestProtectionSetsTheNumber() {
+    void anApproverCountsOnceAndOnlyTouchedProtectionsSetTheNumber() {
         network.protections.add(new Protection("main", List.of(FREE), 2));
         network.protections.add(new Protection("main", List.of(THIRD), 5));
         network.grants.put("second", List.of(Grant.reading("/**"), approving(FREE)));
         network.grants.put("both", List.of(Grant.reading("/**"), approving(FREE), approving(PROTECTED)));
         long id = network.propose(PROTECTED, FREE);
 
-        assertNeeds(2, id);
-        assertRefused(Reason.FORBIDDEN, "lacks the right", () -> network.approve("second", id));
+        assertRefused(Reason.FORBIDDEN, "needs at least 2 more approvals", () -> network.as("anna").land(id, null, 0));
         network.approve("both", id);
-        network.approve("both", id);
-        assertNeeds(1, id);
-        assertThat(network.approve("bob", id).approvalsMissing()).isZero();
+        network.approve("both", id); assertNeeds(1, id); assertThat(network.approve("second", id).approvalsMissing()).isZero();
     }
 
     private Proposals user(String name, String subject, List<String> groups) {

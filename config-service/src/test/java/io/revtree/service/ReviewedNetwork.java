@@ -1,5 +1,6 @@
 package io.revtree.service;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -57,7 +58,7 @@ final class ReviewedNetwork implements AutoCloseable {
     final List<Protection> protections =
             new ArrayList<>(List.of(new Protection("main", List.of(PROTECTED + "/**"), 1)));
     final Set<String> removedLogins = new HashSet<>();
-    final List<String> audit = new ArrayList<>();
+    final List<String> audit = new CopyOnWriteArrayList<>();
 
     static Grant approving(String pattern) {
         return new Grant(List.of(), List.of(), List.of(), List.of(pattern), Grant.ALL_BRANCHES);

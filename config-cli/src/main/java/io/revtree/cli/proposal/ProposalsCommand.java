@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "proposals",
         description = {
-            "List the open proposals, or show one with its change and its approvals.",
+            "List the open proposals, or show one with its change, comments and approvals.",
             "The newest proposal is listed first.",
             "Each line of the list has the id, the state, the time, the proposer, the branch, its target, the title"
                     + " and the status: needs approval, ready, conflicts, blocked, unconfirmed or taken back."

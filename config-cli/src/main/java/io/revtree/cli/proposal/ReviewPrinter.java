@@ -1,5 +1,6 @@
 package io.revtree.cli.proposal;
 
+import java.util.regex.Pattern;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -27,12 +28,15 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Printer of a proposal for its reviewer: who asks for what, the change, and the approvals. No line begins with a user's text, so that no
+ * Printer of a proposal for its reviewer: who asks for what, the change, the comments and the approvals. No line begins with a user's text, so that no
  * title can pass for a change or its id.
  */
 record ReviewPrinter(TreeConnection tree, Output out) {
 
     private static final int CHANGE_DIGITS = 12;
+
+/** The characters that move a terminal's cursor or reorder its text. A tab stays, since a comment may be a diff. */
+private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069&&[^\t]]");
 
     void print(Review review) {
         printHeading(review);
@@ -40,7 +44,8 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         out.line("");
         printChange(review);
         out.line("");
-        printState(review);
+        review.comments().forEach(this::printComment);
+printState(review);
     }
 
     private void printHeading(Review review) {
@@ -123,7 +128,13 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         }
     }
 
-    private void printState(Review review) {
+    private void printComment(Review.Comment comment) {
+ChangeId change = comment.change();
+line("comment by " + comment.author() + " " + out.style().moment(comment.time()) + (change == null ? "" : " on change " + change.toString().substring(0, CHANGE_DIGITS)) + (comment.isOutdated() ? " (an earlier change)" : ""));
+comment.text().lines().forEach(text -> out.line("  | " + CONTROLS.matcher(text).replaceAll(" ")));
+out.line(""); }
+
+private void printState(Review review) {
         for (Review.Approval approval : review.approvals()) {
             String who = approval.approver() + " " + out.style().moment(approval.time()) + " for change "
                     + approval.change().toString().substring(0, CHANGE_DIGITS);
@@ -132,7 +143,8 @@ record ReviewPrinter(TreeConnection tree, Output out) {
                             ? "approved by " + who
                             : "void approval by " + who + ": " + approval.whyVoid());
         }
-        line(ProposalLines.state(review));
+        review.waiting().forEach(paths -> line("not approved: " + paths.sentence()));
+line(ProposalLines.state(review));
     }
 
     private static String commit(String before, @Nullable CommitId id) {

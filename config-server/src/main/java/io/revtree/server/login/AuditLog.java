@@ -27,7 +27,7 @@ public final class AuditLog {
 
     /** The events that the manual lists. */
     public static final List<String> EVENTS =
-            List.of("refusal", "reveal", "approval", "rejection", "landing", "override", "rollout", "login");
+            List.of("refusal", "reveal", "approval", "comment", "rejection", "landing", "override", "rollout", "login");
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.server.audit");
 

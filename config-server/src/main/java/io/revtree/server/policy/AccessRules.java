@@ -1,7 +1,8 @@
 package io.revtree.server.policy;
 
+import io.revtree.service.access.ListedPolicy;
+import io.revtree.service.access.Who;
 import io.revtree.server.Issuer;
-import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Protection;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One good version of an access file. The rules are searched once for a caller; later requests cost one look-up. Thread-safe. */
-public final class AccessRules implements AccessPolicy {
+public final class AccessRules implements ListedPolicy {
 
     /** The most entries of each cache, which begins again when it is full. */
     private static final int CACHED_MAX = 4_096;
@@ -118,4 +119,9 @@ public final class AccessRules implements AccessPolicy {
     public Set<String> branchPatterns() {
         return rules.stream().flatMap(rule -> rule.grant.branches().stream()).collect(Collectors.toUnmodifiableSet());
     }
+
+@Override
+public Map<List<String>, List<Who>> approvers() {
+return rules.stream().filter(rule -> rule.template == null && !rule.grant.approve().isEmpty())
+.collect(Collectors.groupingBy(rule -> rule.grant.approve(), Collectors.flatMapping(rule -> rule.who.stream(), Collectors.toList()))); }
 }

@@ -1,5 +1,6 @@
 package io.revtree.server.policy;
 
+import io.revtree.service.access.Who;
 import io.revtree.ConfigPath;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;

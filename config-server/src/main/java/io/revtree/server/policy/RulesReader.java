@@ -1,5 +1,6 @@
 package io.revtree.server.policy;
 
+import io.revtree.service.access.Who;
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.Misspelling;
@@ -35,7 +36,7 @@ public final class RulesReader {
             List.of("who", "read", "write", "reveal", "approve", "drive", "branches");
     private static final String DRIVE = "{web: [\"/hosts/{name}\"]}";
     private static final Pattern RECONCILER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
-    private static final Pattern APPROVALS = Pattern.compile("[1-9][0-9]?");
+    private static final Pattern APPROVALS = Pattern.compile("[1-9]?[0-9]");
 
     private final @Nullable Patterns patterns;
     private final IssuerReader issuers;
@@ -250,12 +251,14 @@ public final class RulesReader {
 
     private void readProtection(Value value) {
         Map<String, Value> keys =
-                value.members(PROTECTION, List.of("branch", "paths"), List.of("branch", "paths", "approvals"));
+                value.members(PROTECTION, List.of("branch", "paths"), List.of("branch", "paths", "approvals", "required"));
         if (keys == null) {
             return;
         }
         String branch = Value.optional(keys.get("branch"), RulesReader::branch);
-        Integer approvals = Value.optional(keys.get("approvals"), RulesReader::approvals);
+        Value named = keys.get("required");
+List<String> required = named == null ? List.of() : required(named);
+Integer approvals = Value.optional(keys.get("approvals"), text -> approvals(text, named == null ? 1 : 0));
         Value paths = keys.get("paths");
         List<String> guarded = paths == null
                 ? List.of()
@@ -267,16 +270,22 @@ public final class RulesReader {
                     }
                     return pattern;
                 });
-        if (branch != null) {
-            protects.add(new Protect(
-                    value.line(), new Protection(branch, guarded, Objects.requireNonNullElse(approvals, 1))));
-        }
-    }
+        if (branch == null || (named != null && required.isEmpty())) { return; }
+try { protects.add(new Protect(value.line(), new Protection(branch, guarded, Objects.requireNonNullElse(approvals, 1), required)));
+} catch (IllegalArgumentException e) { value.refuse(String.valueOf(e.getMessage())); } }
 
-    private static int approvals(String text) {
-        if (!APPROVALS.matcher(text).matches() || Integer.parseInt(text) > Protection.APPROVALS_MAX) {
+private List<String> required(Value named) {
+List<String> required = new ArrayList<>();
+for (Value entry : named.atLeastOne("name an approver, such as token:ci, or remove it")) {
+Who who = who(entry);
+if (who instanceof Who.Claims) { entry.refuse("a required approver has a name, not claims; write " + Who.FORMS);
+} else if (who != null) { required.add(who.label()); } }
+return required; }
+
+    private static int approvals(String text, int least) {
+        if (!APPROVALS.matcher(text).matches() || Integer.parseInt(text) < least || Integer.parseInt(text) > Protection.APPROVALS_MAX) {
             throw new IllegalArgumentException(
-                    "approvals is a number from 1 to " + Protection.APPROVALS_MAX + ", not " + text);
+                    "approvals is a number from " + least + " to " + Protection.APPROVALS_MAX + ", not " + text);
         }
         return Integer.parseInt(text);
     }

@@ -1,5 +1,6 @@
 package io.revtree.server.resource;
 
+import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.CommitId;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.internal.proto.json.JsonCodec;
@@ -34,22 +35,28 @@ record OperationResource(OperationType type) {
 
     private Operation<?> request(HttpCall call) {
         Served served = type.served();
-        if (!served.method().equals("GET") && !served.ignoresBody()) {
+        String inBody = type.bodyParameter();
+if (!served.method().equals("GET") && inBody.isEmpty() && !served.ignoresBody()) {
             JsonBody.refuse(call);
         }
         String inPath = type.pathParameter();
         for (Member member : RecordType.of(type.request()).members()) {
-            if (!member.name().equals(inPath)) {
+            if (!member.name().equals(inPath) && !member.name().equals(inBody)) {
                 call.parameters().all(member.name()); // makes it known
             }
         }
         call.parameters().refuseOthers();
         return (Operation<?>) RecordType.create(
                 type.request(),
-                member -> (member.name().equals(inPath) ? segment(call) : call.parameters()).value(member));
+                member -> member.name().equals(inBody) ? bodyText(call, inBody) : (member.name().equals(inPath) ? segment(call) : call.parameters()).value(member));
     }
 
-    /** Returns the parameter in the path, where a plus and an ampersand stand for themselves. */
+    private static String bodyText(HttpCall call, String name) {
+JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
+body.refuseOthers(name);
+return body.required(name).text(); }
+
+/** Returns the parameter in the path, where a plus and an ampersand stand for themselves. */
     private Parameters segment(HttpCall call) {
         String value = call.path().substring(type.served().path().indexOf('{')).split("/", 2)[0];
         return Parameters.parse(

@@ -1,5 +1,7 @@
 package io.revtree.service.access;
 
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import io.revtree.ConfigException;
 import io.revtree.Region;
 import java.util.HashSet;
@@ -20,12 +22,16 @@ final class BoundPolicy {
     private final Patterns patterns;
     private final Set<String> namedBranches;
     private final Set<String> branchPatterns;
-    private final List<Bound> protections;
+    final List<Bound> protections;
+final Set<Who> required;
     private final Map<List<Grant>, Rights> byGrants = new ConcurrentHashMap<>();
     private final Map<String, Granted> byCaller = new ConcurrentHashMap<>();
     private final Map<String, List<Permit.Protected>> byBranch = new ConcurrentHashMap<>();
 
-    private record Bound(Protection protection, Region region) {}
+    /** Compiled at the first review that names approvers; a race compiles them twice. */
+private volatile @Nullable List<Permit.Approving> approvers;
+
+record Bound(Protection protection, Permit.Protected compiled) {}
 
     /** The grants of one caller, with all rights but {@code drive} compiled. */
     record Granted(List<Grant> grants, Rights rights) {}
@@ -34,8 +40,8 @@ final class BoundPolicy {
         this.policy = policy;
         this.patterns = patterns;
         this.protections = policy.protections().stream()
-                .map(each -> new Bound(each, compiled(() -> patterns.region(each.paths()))))
-                .toList();
+                .map(each -> new Bound(each, new Permit.Protected(compiled(() -> patterns.region(each.paths())), each.approvals(), each.required().stream().map(Who::parse).distinct().toList()))).toList();
+this.required = protections.stream().flatMap(each -> each.compiled.required().stream()).collect(Collectors.toSet());
         this.branchPatterns = Set.copyOf(policy.branchPatterns());
         this.namedBranches = new HashSet<>(policy.namedBranches());
         protections.forEach(each -> namedBranches.add(each.protection.branch()));
@@ -75,11 +81,18 @@ final class BoundPolicy {
                         branch,
                         name -> protections.stream()
                                 .filter(each -> each.protection.holdsOn(name))
-                                .map(each -> new Permit.Protected(each.region, each.protection.approvals()))
+                                .map(Bound::compiled)
                                 .toList());
     }
 
-    boolean matches(String branch) {
+    List<Permit.Approving> approvers() {
+List<Permit.Approving> known = approvers;
+if (known == null) {
+known = policy instanceof ListedPolicy listed ? listed.approvers().entrySet().stream().map(each -> new Permit.Approving(compiled(() -> patterns.region(each.getKey())), each.getValue())).toList() : List.of();
+approvers = known; }
+return known; }
+
+boolean matches(String branch) {
         return branchPatterns.stream()
                 .anyMatch(pattern -> !pattern.replace("*", "").isEmpty() && BranchNames.matches(pattern, branch));
     }

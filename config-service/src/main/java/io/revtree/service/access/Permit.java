@@ -1,5 +1,6 @@
 package io.revtree.service.access;
 
+import java.util.Set;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
@@ -30,9 +31,13 @@ public final class Permit {
      * Nodes that only a proposal changes.
      *
      * @param region the nodes
-     * @param approvals the number of approvers that a change of them needs
+     * @param approvals the number of approvers that a change of each needs
+     * @param required those who must approve such a change
      */
-    public record Protected(Region region, int approvals) {}
+    public record Protected(Region region, int approvals, List<Who> required) {}
+
+/** Nodes, and callers whom rules let approve them. */
+public record Approving(Region region, List<Who> callers) {}
 
     Permit(Access access, @Nullable BoundPolicy policy, Identity caller, Audit audit) {
         this.access = access;
@@ -142,7 +147,13 @@ public final class Permit {
         return policy == null ? List.of() : policy.protections(branch);
     }
 
-    /** Returns whether a rule or a protection names a branch without a wildcard. */
+    /** Returns the approvers that the protections of any branch require. */
+public Set<Who> required() { return policy == null ? Set.of() : policy.required; }
+
+/** Returns the holders of the right to approve, if the policy {@linkplain ListedPolicy lists} them. */
+public List<Approving> approvers() { return policy == null ? List.of() : policy.approvers(); }
+
+/** Returns whether a rule or a protection names a branch without a wildcard. */
     public boolean isNamed(String branch) {
         return policy != null && policy.names(branch);
     }

@@ -1,5 +1,6 @@
 package io.revtree.service.client;
 
+import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.revtree.service.bind.RecordType;
 import io.revtree.service.operation.Operation;
@@ -42,7 +43,9 @@ final class ApiRequest {
         String path = type.served().path();
         String route = inPath == null ? path : path.replace("{" + type.pathParameter() + "}", inPath.get(0));
         ApiRequest request = new ApiRequest(type.served().method(), route);
-        parameters.forEach(request::withEach);
+        List<String> inBody = parameters.remove(type.bodyParameter());
+if (inBody != null) { JsonObject json = new JsonObject(); json.addProperty(type.bodyParameter(), inBody.get(0)); request.body(json.toString()); }
+parameters.forEach(request::withEach);
         return request;
     }
 

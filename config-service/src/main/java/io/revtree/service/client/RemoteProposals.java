@@ -1,5 +1,6 @@
 package io.revtree.service.client;
 
+import io.revtree.service.operation.ProposalOperations.CommentOnProposal;
 import io.revtree.ChangeId;
 import io.revtree.ConfigException;
 import io.revtree.FaultKind;
@@ -57,6 +58,9 @@ record RemoteProposals(Connection connection) implements Proposals {
     }
 
     @Override
+public Review.Comment comment(long id, String text, @Nullable ChangeId expect) { return connection.call(new CommentOnProposal(id, expect, Review.Comment.checked(text))); }
+
+@Override
     public Proposal reject(long id, @Nullable String reason) {
         return connection.call(new RejectProposal(id, reason));
     }

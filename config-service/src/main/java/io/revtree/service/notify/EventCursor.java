@@ -64,7 +64,8 @@ final class EventCursor {
             case HALT, BRAKE -> new AlarmEvents(root, records, kind);
             case ROLLBACK -> new RollbackEvents(root, records, receiver.pathsOf(kind));
             case PROPOSAL -> new ProposalEvents(root, records, receiver.pathsOf(kind));
-            case COMMIT -> new CommitEvents(root, records, receiver.pathsOf(kind));
+            case COMMENT -> new CommentEvents(root, records, receiver.pathsOf(kind));
+case COMMIT -> new CommitEvents(root, records, receiver.pathsOf(kind));
         };
         load();
     }

@@ -7,7 +7,7 @@ public enum EventKind {
     HALT,
     BRAKE,
     ROLLBACK,
-    PROPOSAL,
+    PROPOSAL, COMMENT,
     COMMIT;
 
     /** Returns the word for this kind in files, events and refs. */

@@ -1,5 +1,12 @@
 package io.revtree.service.review;
 
+import io.revtree.service.Review;
+import java.util.HashSet;
+import java.util.Collection;
+import io.revtree.proposal.ProposalRecords;
+import java.util.Optional;
+import io.revtree.internal.bridge.ChangedPlace;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.ChangeId;
 import io.revtree.CommitGuard.Change;
 import io.revtree.Region;
@@ -16,15 +23,23 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which approvals of one change count. The strictest protection that the change touches sets their number. Immutable. */
+/** The rules by which approvals of one change are valid. An {@link ApprovalTally} adds them up. Not thread-safe. */
 final class Approvers {
 
-    private final Permit caller;
+    private static final String NO_CHANGE = "0".repeat(64);
+
+private final Permit caller;
     private final Entry entry;
     private final Change change;
     private final @Nullable ChangeId id;
     private final @Nullable Set<String> authors;
     private final List<Permit.Protected> touched;
+
+// Each of these walks the change, and a review needs it several times.
+private final Map<Approval, Optional<String>> verdicts = new HashMap<>();
+private @Nullable Collection<ChangedPlace> judged;
+private @Nullable ApprovalTally tally;
+private @Nullable List<Review.WaitingPaths> waiting;
 
     /**
      * @param caller a permit of the policy in force
@@ -78,20 +93,22 @@ final class Approvers {
                 .anyMatch(each -> change.firstEffectiveChange(each.region(), approver.readable()) != null)) {
             return name + " may not read all protected nodes that inherit the change, as an approver must";
         }
-        boolean mayApprove = touched.isEmpty()
-                ? approver.approvable() != Region.NONE && covers(approver, Region.ALL)
-                : touched.stream().allMatch(each -> covers(approver, each.region()));
+        Region own = approver.approvable();
+boolean mayApprove = own == Region.ALL || (own != Region.NONE && (judged().isEmpty() || judged().stream().anyMatch(place -> place.isIn(own))));
         return mayApprove ? null : name + " lacks the right to approve the changed paths";
     }
 
-    private boolean covers(Permit approver, Region paths) {
-        return change.firstEffectiveChange(paths, approver.approvable()) == null;
-    }
+/** Returns the places that approvals are for: the protected ones, or all if none is protected. */
+private Collection<ChangedPlace> judged() {
+if (judged == null) { judged = Bridge.CORE.places(change, touched.stream().map(Permit.Protected::region).reduce(Region::union).orElse(Region.ALL)); }
+return judged; }
 
     /** Returns the reason for which an approval does not count now; null if it counts. */
     @Nullable
-    String whyVoid(Approval approval) {
-        if (!ChangeId.parse(approval.getChange()).equals(id)) {
+    String whyVoid(Approval approval) { return verdicts.computeIfAbsent(approval, each -> Optional.ofNullable(judge(each))).orElse(null); }
+
+private @Nullable String judge(Approval approval) {
+        if (!ChangeId.parse(ProposalRecords.changeOf(approval)).equals(id)) {
             return "the change is not the one that " + approval.getApprover() + " has approved";
         }
         Permit approver = permitOf(approval);
@@ -105,12 +122,20 @@ final class Approvers {
                 .toList();
     }
 
-    /** Returns the number of approvals that the change lacks. */
-    int missing() {
-        int needed =
-                touched.stream().mapToInt(Permit.Protected::approvals).max().orElse(0);
-        return Math.max(0, needed - counting().size());
-    }
+/** Returns the greatest number of approvals that one path lacks. */
+int missing() { return tally().missing(); }
+
+/** Returns the paths that lack approvals, as the caller may know them. */
+List<Review.WaitingPaths> waiting() { if (waiting == null) { boolean readsChange = change.firstChange(Region.ALL, caller.readable()) == null;
+// The author of a hidden commit is hidden too.
+Set<String> known = new HashSet<>(readsChange && authors != null ? authors : Set.of());
+known.add(entry.getProposer());
+waiting = tally().waiting(readsChange, who -> known.contains(who.author())); }
+return waiting; }
+
+private ApprovalTally tally() {
+if (tally == null) { tally = new ApprovalTally(caller, change, touched, counting().stream().map(this::permitOf).filter(Objects::nonNull).toList()); }
+return tally; }
 
     private @Nullable Permit permitOf(Approval approval) {
         Login login = approval.getLogin();
@@ -138,8 +163,9 @@ final class Approvers {
         return issuer.isEmpty() || user.isEmpty() ? "" : issuer.get(0) + " " + user.get(0);
     }
 
-    /** Returns the record of a caller's approval. */
-    static Approval approval(Identity approver, ChangeId change) {
+    /** Returns the record of the caller's approval. Release 0.4 finds a partial one void, whatever its access file grants. */
+    Approval approval(ChangeId approved) { Identity approver = caller.caller();
+boolean isWhole = judged().stream().allMatch(place -> place.isIn(caller.approvable()));
         Login.Builder login = Login.newBuilder()
                 .setRole(approver.ceiling().name())
                 .setIssuer(Objects.requireNonNullElse(approver.issuer(), ""))
@@ -150,7 +176,7 @@ final class Approvers {
                         name, Login.Values.newBuilder().addAllValues(values).build()));
         return Approval.newBuilder()
                 .setApprover(approver.name())
-                .setChange(change.toString())
+                .setChange(isWhole ? approved.toString() : NO_CHANGE).setPartialChange(isWhole ? "" : approved.toString())
                 .setLogin(login)
                 .build();
     }

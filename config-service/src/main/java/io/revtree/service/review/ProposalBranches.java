@@ -25,7 +25,7 @@ public final class ProposalBranches {
     private static boolean hasPartIn(ConfigRoot root, Permit permit, Entry entry) {
         ProposalView view = ProposalView.of(root, permit, entry);
         CommitGuard.Change change =
-                (view.head() == null ? ProposalView.asProposed(root, permit, entry) : view).change();
+                (view.head() == null ? ProposalView.asProposed(root, permit, entry) : view).change(root);
         boolean writesAll = !change.changesSchema()
                 && change.firstChange(Region.ALL, Region.NONE) != null
                 && change.firstChange(Region.ALL, permit.writable(entry.getInto())) == null;

@@ -152,28 +152,9 @@ record ProposalView(
         }
     }
 
-    /** Returns the change of the branch, for rights that are judged without a merge. */
-    CommitGuard.Change change() {
-        return new CommitGuard.Change() {
-            @Override
-            public boolean changesSchema() {
-                return diff != null && !diff.schemaChanges().isEmpty();
-            }
-
-            @Override
-            public @Nullable String firstChange(Region in, Region notIn) {
-                return diff == null ? null : diff.firstChange(in, notIn);
-            }
-
-            @Override
-            public @Nullable String firstEffectiveChange(Region in, Region notIn) {
-                String own = firstChange(in, notIn);
-                return own == null && diff != null && Bridge.CORE.inherits(diff)
-                        ? diff.effective().firstChange(in, notIn)
-                        : own;
-            }
-        };
-    }
+/** Returns the change of the branch, for rights that are judged without a merge. An unknown one is empty. */
+CommitGuard.Change change(ConfigRoot root) { String any = root.head().commit().id().toString();
+return Bridge.CORE.asChange(diff != null ? diff : root.diff(any, any)); }
 
     /** Returns the proposal with only the status that its record has. */
     Proposal proposal() {
@@ -220,7 +201,7 @@ record ProposalView(
                 ended,
                 false,
                 commits.listed().stream().map(filter::commit).toList(),
-                commits.count());
+                commits.count(), List.of(), new Discussion(root, this, change(root), entry.getChange()).comments(), false);
     }
 
     private ProposedCommits endedCommits(ConfigRoot root) {
@@ -260,7 +241,7 @@ record ProposalView(
 
     static Review.Approval approval(Approval given, @Nullable String whyVoid) {
         return new Review.Approval(
-                given.getApprover(), instant(given.getTime()), ChangeId.parse(given.getChange()), whyVoid);
+                given.getApprover(), instant(given.getTime()), ChangeId.parse(ProposalRecords.changeOf(given)), whyVoid);
     }
 
     static @Nullable Deadline deadline(Entry entry) {
@@ -271,7 +252,7 @@ record ProposalView(
                         entry.getReconciler().isEmpty() ? null : entry.getReconciler());
     }
 
-    private static Instant instant(long micros) {
+    static Instant instant(long micros) {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 

@@ -1,5 +1,6 @@
 package io.revtree.service.review;
 
+import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -141,13 +142,23 @@ public final class RootProposals implements Proposals {
     public Review approve(long id, ChangeId expect, int changesMax) {
         ProposalView view = view(id);
         checkOpen(view.entry());
-        trial(view).checkApproval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
-        checkOpen(present(id, records.approve(view.entry(), Approvers.approval(permit.caller(), expect))));
+        Approval approval = trial(view).approval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
+        ProposalOpener.markRequiredApprovers(root, permit);
+checkOpen(present(id, records.approve(view.entry(), approval)));
         audit("approval", view.entry(), Map.of("change", expect.toString()));
         return review(id, changesMax);
     }
 
     @Override
+public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
+String checked = Review.Comment.checked(text);
+ProposalView view = view(id);
+checkOpen(view.entry());
+Review.Comment comment = trial(view).comment(checked, expect);
+audit("comment", view.entry(), Map.of("change", Objects.toString(comment.change(), "")));
+return comment; }
+
+@Override
     public Proposal reject(long id, @Nullable String reason) {
         String words = Objects.requireNonNullElse(reason, "");
         if (words.length() > REASON_CHARS_MAX) {

@@ -1,5 +1,7 @@
 package io.revtree.service.review;
 
+import io.revtree.service.text.Text;
+import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitGuard;
@@ -85,7 +87,7 @@ final class TrialMerge {
         Commit target = root.findBranch(entry.getInto());
         this.results = new WriteResults(
                 filter, target == null ? root.head() : root.at(target.id().toString()));
-        AtomicReference<CommitGuard.Change> seen = new AtomicReference<>(view.change());
+        AtomicReference<CommitGuard.Change> seen = new AtomicReference<>(view.change(root));
         if (head == null || target == null) {
             this.base = null;
             this.commits = ProposedCommits.UNKNOWN;
@@ -153,8 +155,19 @@ final class TrialMerge {
         return approvers.counting().stream().map(each -> each.getApprover()).toList();
     }
 
-    /** @param expect the change that the caller has seen; null for any */
-    void checkApproval(@Nullable ChangeId expect) {
+    /** Returns the record of the caller's approval, or refuses it. */
+Approval approval(ChangeId expect) { checkApproval(expect); return approvers.approval(expect); }
+
+/** @param expect the change that the comment is about; null for any, also one that cannot be merged */
+Review.Comment comment(String text, @Nullable ChangeId expect) {
+discussion().checkWriter();
+if (expect != null && !expect.equals(preview.changeId())) { checkChange(expect); }
+return discussion().add(text); }
+
+private Discussion discussion() { return new Discussion(root, view, change, Objects.toString(preview.changeId(), "")); }
+
+/** @param expect the change that the caller has seen; null for any */
+private void checkApproval(@Nullable ChangeId expect) {
         String lack = approvers.whyNot(permit);
         if (lack != null && view.head() != null) {
             throw RequestException.forbidden(lack);
@@ -187,13 +200,13 @@ final class TrialMerge {
         }
     }
 
-    private void checkApprovals(Approvers rules) {
-        int missing = rules.missing();
-        if (missing > 0) {
-            throw RequestException.forbidden("proposal " + entry.getId() + " needs " + missing
-                    + (missing == 1 ? " more approval" : " more approvals") + " of its change; ask an approver");
-        }
-    }
+private void checkApprovals(Approvers rules) {
+int missing = rules.missing();
+if (missing == 0) { return; }
+List<Review.WaitingPaths> waiting = rules.waiting();
+boolean isUniform = waiting.size() == 1 && waiting.get(0).required().isEmpty() && rules.counting().isEmpty();
+throw RequestException.forbidden("proposal " + entry.getId() + " needs " + (waiting.size() > 1 ? "at least " : "") + Text.count(missing, "more approval", "more approvals") + " of its change; "
++ (isUniform ? "ask an approver" : waiting.get(0).sentence() + (waiting.size() > 1 ? ", and its review lists the other paths" : ""))); }
 
     /** Returns the target for the landing, which takes only this change, and judges it again on each head. */
     ConfigBranch landingTarget() {
@@ -246,7 +259,7 @@ final class TrialMerge {
                 whyNotLand(),
                 mayReject(),
                 commits.listed().stream().map(filter::commit).toList(),
-                commits.count());
+                commits.count(), approvers.waiting(), discussion().comments(), refusal(discussion()::checkWriter) == null);
     }
 
     /** An approver needs no right to write, so only the proposer is told to ask for one. */

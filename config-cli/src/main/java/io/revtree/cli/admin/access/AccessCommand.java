@@ -1,5 +1,6 @@
 package io.revtree.cli.admin.access;
 
+import io.revtree.service.access.Access;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
@@ -97,6 +98,7 @@ public final class AccessCommand extends ServiceCommand {
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             AccessRules rules = read(new Patterns(empty, schema, this::note));
             noteIdleProtections(rules, branches);
+new Access(empty, () -> rules, same -> same).warnings().forEach(each -> note(Text.plain(each)));
             if (path == null) {
                 report(rules, out);
                 return;

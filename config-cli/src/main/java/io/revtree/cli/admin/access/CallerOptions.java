@@ -3,7 +3,7 @@ package io.revtree.cli.admin.access;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.internal.proto.json.Misspelling;
 import io.revtree.server.Issuer;
-import io.revtree.server.policy.Who;
+import io.revtree.service.access.Who;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Identity.Ceiling;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.revtree.internal.workflow.proposal;
 
+import io.revtree.internal.proto.schema.SchemaBody;
+import java.util.function.Predicate;
 import io.revtree.ConfigPath;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.branch.SideTable;
@@ -22,19 +24,22 @@ public final class ProposalEntries {
     static final int ENDED_MAX = 200;
 
     /** One state of the side branch. */
-    private record Stored(long lastId, SideTable<Entry> entries) {
+    private record Stored(long lastId, boolean hasRequiredApprovers, SideTable<Entry> entries) {
         static Stored of(Tree tree) {
-            long lastId = ((Records) tree.root().message()).getLastId();
-            return new Stored(lastId, new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
+            Records header = (Records) tree.root().message(); return new Stored(header.getLastId(), header.getHasRequiredApprovers(), new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
         }
 
         Tree writeTo(Tree tree) {
             Records header = ((Records) tree.root().message())
-                    .toBuilder().setLastId(lastId).build();
+                    .toBuilder().setLastId(lastId).setHasRequiredApprovers(hasRequiredApprovers).build();
             return entries.writeTo(tree.update(ConfigPath.ROOT, header, false));
         }
 
-        Optional<Entry> withToken(long token) {
+        Stored with(long id, SideTable<Entry> table) { return new Stored(id, hasRequiredApprovers, table); }
+
+List<String> features() { return hasRequiredApprovers ? List.of(SchemaBody.REQUIRED_APPROVERS) : List.of(); }
+
+Optional<Entry> withToken(long token) {
             return entries.all().filter(each -> each.getToken() == token).findFirst();
         }
 
@@ -50,7 +55,7 @@ public final class ProposalEntries {
 
     public ProposalEntries(Repository repository) {
         this.side = new SideBranch<>(
-                repository, SideRefs.PROPOSALS, Records.getDefaultInstance(), Stored::of, Stored::writeTo);
+                repository, SideRefs.PROPOSALS, Records.getDefaultInstance(), Stored::of, Stored::writeTo, Stored::features);
     }
 
     /** Reads all entries, by rising number. */
@@ -77,7 +82,7 @@ public final class ProposalEntries {
             Entry entry = next.apply(state.entries.all().toList(), state.lastId)
                     .setToken(token)
                     .build();
-            return new Stored(entry.getId(), state.entries.put(entry));
+            return state.with(entry.getId(), state.entries.put(entry));
         });
         return after.withToken(token).orElseThrow();
     }
@@ -86,12 +91,18 @@ public final class ProposalEntries {
     public @Nullable Entry change(Entry entry, UnaryOperator<Entry> change) {
         Stored after = side.commitIfExists(state -> {
             Entry old = state.find(entry);
-            return old == null ? state : new Stored(state.lastId, put(state.entries, change.apply(old)));
+            return old == null ? state : state.with(state.lastId, put(state.entries, change.apply(old)));
         });
         return after == null ? null : after.find(entry);
     }
 
-    /** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
+    /** Sets the required feature for required approvers, or removes it unless a proposal is open. */
+public void markRequiredApprovers(boolean exist) {
+Predicate<Stored> isNeeded = state -> exist || (state.hasRequiredApprovers && state.entries.all().anyMatch(each -> each.getState() == Entry.State.OPEN));
+if (side.read(state -> state == null ? exist : state.hasRequiredApprovers != isNeeded.test(state))) {
+Stored unused = side.commit(state -> new Stored(state.lastId, isNeeded.test(state), state.entries)); } }
+
+/** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
     public void remove(Entry entry) {
         Stored unused = side.commitIfExists(state -> {
             Entry old = state.find(entry);
@@ -99,7 +110,7 @@ public final class ProposalEntries {
                 return state;
             }
             boolean givesBack = old.getState() == Entry.State.DRAFT && state.lastId == old.getId();
-            return new Stored(givesBack ? state.lastId - 1 : state.lastId, state.entries.remove(old));
+            return state.with(givesBack ? state.lastId - 1 : state.lastId, state.entries.remove(old));
         });
     }
 

@@ -1,6 +1,6 @@
 // One proposal, as its reviewer needs it: the change, the approvals, and the next step.
 import {html, nothing} from '../lit/lit-html.js';
-import {some} from '../data/texts.js';
+import {number, some} from '../data/texts.js';
 import {asProblem, get, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {copy, element, entered} from '../widgets/dom.js';
@@ -10,6 +10,7 @@ import {schemaChanges} from '../changes/changes.js';
 import {counts, effects} from '../changes/groups.js';
 import {heirChanges} from '../changes/heir-changes.js';
 import {counted} from '../changes/violations.js';
+import {discussion} from './comments.js';
 import {track} from './deadlines.js';
 import {hrefOf, refreshing, stateMark, titleOf} from './proposals.js';
 import {IN_GROUPS, proposedChange} from './proposed-change.js';
@@ -43,10 +44,10 @@ export async function reviewView(page, url, isUpdate) {
       <div class="review">
         <section aria-label="The change">
           ${schemaChanges(change.schema_changes)}${summary ? counts(summary) : nothing}${effects(change)}
-          ${commitList(review)}${proposedChange(review)}${heirChanges(change)}
+          ${commitList(review)}${proposedChange(review)}${heirChanges(change)}${discussion(page, route, review)}
         </section>
         <section class="panel verdict" aria-label="Review">
-          ${proposal.state === 'open' ? html`<h2>${headline(review)}</h2>` : ending(proposal)} ${approvals(review)}
+          ${proposal.state === 'open' ? html`<h2>${headline(review)}</h2>` : ending(proposal)} ${approvals(review)}${waitingList(review)}
           ${proposal.state === 'open' ? nextStep(page, route, review) : nothing}
         </section>
       </div>`,
@@ -109,11 +110,12 @@ function commitList({proposal, commits = [], commit_count = 0}) {
  * Returns what an open proposal still needs.
  * @param {Review} review
  */
-function headline({change, approvals: given, approvals_missing, why_not_land}) {
+function headline({change, approvals: given, approvals_missing, waiting = [], why_not_land}) {
   if (change.conflicts.length) return `Blocked by ${some(change.conflicts.length, 'conflict')}`;
   if (change.violation_count) return `Blocked by ${counted(change.violation_count)}`;
   const isApproved = given.some(({why_void}) => !why_void);
-  if (approvals_missing) return `Needs ${some(approvals_missing, isApproved ? 'more approval' : 'approval')}`;
+  if (waiting.length > 1) return isApproved ? 'Needs more approvals' : 'Needs approvals';
+if (approvals_missing) return `Needs ${some(approvals_missing, isApproved ? 'more approval' : 'approval')}`;
   return !why_not_land ? 'Ready to land' : isApproved ? 'Approved' : 'Open';
 }
 
@@ -140,6 +142,23 @@ const approvals = ({approvals: given}) =>
       </ul>`
     : nothing;
 
+/** @param {WaitingPaths} group */
+function waitingPaths({paths, count, approvals_missing, approvers, required, obstacle}) {
+  const from = approvers.length ? ` from ${approvers.join(' or ')}` : '';
+  const needs = approvals_missing ? [...required, some(approvals_missing, 'approval') + from] : required;
+  return html`<li>
+    <span>Waits for <bdi>${needs.join(' and ')}</bdi></span>
+    ${paths.map((path) => html`<small><code><bdi>${path}</bdi></code></small>`)}
+    ${count > paths.length ? html`<small>and ${number(count - paths.length)} more</small>` : nothing}
+    ${count ? nothing : html`<small>paths that you may not read</small>`}
+    ${obstacle ? html`<small class="problem">${obstacle}</small>` : nothing}
+  </li>`;
+}
+
+/** @param {Review} review */
+const waitingList = ({waiting = []}) =>
+  waiting.length ? html`<ul class="bare unapproved">${waiting.map(waitingPaths)}</ul>` : nothing;
+
 /**
  * Shows the one button that brings an open proposal forward, or the reason for which the user has none.
  * @param {Page} page
@@ -150,7 +169,8 @@ function nextStep(page, route, review) {
   const {proposal, head, change, approvals_missing, why_not_approve, why_not_land, may_reject} = review;
   const verb = approvals_missing ? 'approve' : 'land';
   const obstacle = approvals_missing ? why_not_approve : why_not_land;
-  const isUnread = !obstacle && change.change_id !== readChange;
+  const hasApproved = review.approvals.some(({approver, why_void}) => approver === page.caller.name && !why_void);
+const isUnread = !obstacle && change.change_id !== readChange;
   const run = page.action(async () => {
     try {
       const {deadline} = await send('POST', withQuery(`${route}/${verb}`, {expect: change.change_id}));
@@ -188,7 +208,7 @@ function nextStep(page, route, review) {
         : nothing
     }
     <div class="actions">
-      ${!obstacle && approvals_missing ? button('Approve') : nothing}
+      ${!obstacle && approvals_missing && !hasApproved ? button('Approve') : nothing}
       ${may_reject ? html`<button class="quiet" @click=${reject}>Reject</button>` : nothing}
     </div>
     ${

@@ -1,7 +1,6 @@
-package io.revtree.server.policy;
+package io.revtree.service.access;
 
 import io.revtree.internal.proto.json.Misspelling;
-import io.revtree.service.access.Identity;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,12 @@ public sealed interface Who {
 
     /** Returns whether a caller is one of them. */
     boolean matches(Identity caller);
+
+/** Returns the entry as a review shows it: without the members of a group, and without claims. */
+String label();
+
+/** Returns the name of the caller; null if the entry can stand for several. */
+default @Nullable String author() { return null; }
 
     /**
      * Parses an entry that is a text.
@@ -76,6 +81,12 @@ public sealed interface Who {
         public boolean matches(Identity caller) {
             return caller.issuer() == null && name.equals(caller.name());
         }
+
+@Override
+public String label() { return "token:" + name; }
+
+@Override
+public String author() { return name; }
     }
 
     /** The members of a group at an issuer. */
@@ -85,12 +96,15 @@ public sealed interface Who {
         public boolean matches(Identity caller) {
             return issuer.equals(caller.issuer()) && caller.groups().contains(name);
         }
+
+@Override
+public String label() { return "group:" + issuer + "/" + name; }
     }
 
     /** One user of an issuer, by the value of the issuer's name claim. */
     record User(String issuer, String name) implements Who {
 
-        /** Returns the name that the server has for the user. */
+        @Override
         public String author() {
             return issuer + ":" + name;
         }
@@ -99,6 +113,9 @@ public sealed interface Who {
         public boolean matches(Identity caller) {
             return issuer.equals(caller.issuer()) && author().equals(caller.name());
         }
+
+@Override
+public String label() { return "user:" + issuer + "/" + name; }
     }
 
     /** The callers of an issuer who have all of some claims. A claim that is a list must include the value. */
@@ -112,5 +129,8 @@ public sealed interface Who {
                                     .getOrDefault(claim.getKey(), List.of())
                                     .contains(claim.getValue()));
         }
+
+@Override
+public String label() { return "certain callers of " + issuer; }
     }
 }
