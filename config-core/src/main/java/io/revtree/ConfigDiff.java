@@ -158,7 +158,10 @@ public final class ConfigDiff {
         return states.schemas.inherits();
     }
 
-GuardedChange asChange() { return new GuardedChange(states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false); }
+    GuardedChange asChange() {
+        return new GuardedChange(
+                states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false);
+    }
 
     /** See {@link Bridge#forEachHeir}. */
     boolean forEachHeir(Region readable, Consumer<ConfigChange> action) {

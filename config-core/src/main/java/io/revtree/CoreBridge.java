@@ -1,8 +1,8 @@
 package io.revtree;
 
-import io.revtree.internal.bridge.ChangedPlace;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.ChangedPlace;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.Heirs;
@@ -137,11 +137,15 @@ final class CoreBridge implements Bridge {
         return diff.inherits();
     }
 
-@Override
-public CommitGuard.Change asChange(ConfigDiff diff) { return diff.asChange(); }
+    @Override
+    public CommitGuard.Change asChange(ConfigDiff diff) {
+        return diff.asChange();
+    }
 
-@Override
-public Collection<ChangedPlace> places(CommitGuard.Change change, Region in) { return ((GuardedChange) change).places(in); }
+    @Override
+    public Collection<ChangedPlace> places(CommitGuard.Change change, Region in) {
+        return ((GuardedChange) change).places(in);
+    }
 
     @Override
     public boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action) {

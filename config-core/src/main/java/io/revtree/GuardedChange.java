@@ -1,9 +1,7 @@
 package io.revtree;
 
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import io.revtree.internal.bridge.ChangedPlace;
 import com.google.protobuf.ByteString;
+import io.revtree.internal.bridge.ChangedPlace;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.tree.diff.ChangeSearch;
@@ -13,6 +11,8 @@ import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.walk.LazyPath;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,17 +48,29 @@ record GuardedChange(
     }
 
     /** Returns the places with own changes, and then those that only inherit one. */
-Collection<ChangedPlace> places(Region in) {
-Map<ConfigPath, ChangedPlace> found = new LinkedHashMap<>();
-ChangeSearch.forEach(trees.before(), trees.after(), in.set(), skipped, path -> found.put(path, place(path, true)));
-if (trees.inherits()) {
-ChangeSearch.forEach(trees.from(), trees.to(), in.set(), skipped.and(this::inheritsAlike), path -> found.putIfAbsent(path, place(path, false))); }
-return found.values(); }
+    Collection<ChangedPlace> places(Region in) {
+        Map<ConfigPath, ChangedPlace> found = new LinkedHashMap<>();
+        ChangeSearch.forEach(
+                trees.before(), trees.after(), in.set(), skipped, path -> found.put(path, place(path, true)));
+        if (trees.inherits()) {
+            ChangeSearch.forEach(
+                    trees.from(),
+                    trees.to(),
+                    in.set(),
+                    skipped.and(this::inheritsAlike),
+                    path -> found.putIfAbsent(path, place(path, false)));
+        }
+        return found.values();
+    }
 
-private ChangedPlace place(ConfigPath path, boolean isOwn) {
-return new ChangedPlace(path, isOwn, region -> trees.after().rootIn(region.set()).at(path).has()); }
+    private ChangedPlace place(ConfigPath path, boolean isOwn) {
+        return new ChangedPlace(
+                path,
+                isOwn,
+                region -> trees.after().rootIn(region.set()).at(path).has());
+    }
 
-/** A hook's edit of an heir must not hide what the author has changed in its layers. */
+    /** A hook's edit of an heir must not hide what the author has changed in its layers. */
     private boolean inheritsAlike(ConfigPath path) {
         if (trees.after().isContainer(path)) {
             return false;

@@ -67,7 +67,9 @@ class BridgeTest {
                     "DeadlineProtos",
                     "LeaseKeeper",
                     "LedgerProtos",
-                    "CommentProtos", "ProposalComments", "ProposalProtos",
+                    "CommentProtos",
+                    "ProposalComments",
+                    "ProposalProtos",
                     "ProposalRecords",
                     "ProposedCommits"));
 

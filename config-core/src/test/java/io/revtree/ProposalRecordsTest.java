@@ -1,12 +1,11 @@
 package io.revtree;
 
-import org.junit.jupiter.api.Tag;
-import io.revtree.proposal.CommentProtos.StoredComment;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Empty;
+import io.revtree.proposal.CommentProtos.StoredComment;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Login;
@@ -15,6 +14,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bounds of the records of proposals. The service's tests have their meaning. */
@@ -71,22 +71,30 @@ class ProposalRecordsTest {
     }
 
     @Test
-@Tag("ci")
-void commentsAreBoundedAndEndWithTheMemoryOfTheirProposal() {
-StoredComment comment = StoredComment.newBuilder().setText("x").build();
-Entry full = open("anna"); Entry kept = open("anna");
-records.comments().add(kept, comment);
-for (int i = 0; i < 1_000; i++) { records.comments().add(full, comment); }
-assertThatThrownBy(() -> records.comments().add(full, comment)).hasMessageContaining("1000 comments");
-assertThat(records.comments().recent()).hasSize(200).allMatch(each -> each.getText().isEmpty());
+    @Tag("ci")
+    void commentsAreBoundedAndEndWithTheMemoryOfTheirProposal() {
+        StoredComment comment = StoredComment.newBuilder().setText("x").build();
+        Entry full = open("anna");
+        Entry kept = open("anna");
+        records.comments().add(kept, comment);
+        for (int i = 0; i < 1_000; i++) {
+            records.comments().add(full, comment);
+        }
+        assertThatThrownBy(() -> records.comments().add(full, comment)).hasMessageContaining("1000 comments");
+        assertThat(records.comments().recent())
+                .hasSize(200)
+                .allMatch(each -> each.getText().isEmpty());
 
-records.reject(full, Entry.getDefaultInstance());
-for (int i = 0; i < 200; i++) { records.reject(open("anna"), Entry.getDefaultInstance()); }
-root.prune(Retention.latestAndTagged());
-assertThat(records.comments().on(full)).isEmpty();
-assertThat(records.comments().on(kept)).hasSize(1); }
+        records.reject(full, Entry.getDefaultInstance());
+        for (int i = 0; i < 200; i++) {
+            records.reject(open("anna"), Entry.getDefaultInstance());
+        }
+        root.prune(Retention.latestAndTagged());
+        assertThat(records.comments().on(full)).isEmpty();
+        assertThat(records.comments().on(kept)).hasSize(1);
+    }
 
-@Test
+    @Test
     void approvalsOfAnEarlierChangeMakeRoom() {
         Entry entry = open("anna");
         for (int i = 0; i < 32; i++) {

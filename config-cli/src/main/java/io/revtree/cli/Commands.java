@@ -1,6 +1,5 @@
 package io.revtree.cli;
 
-import io.revtree.cli.proposal.CommentCommand;
 import io.revtree.cli.admin.BackupCommand;
 import io.revtree.cli.admin.CompressCommand;
 import io.revtree.cli.admin.CopyCommand;
@@ -33,6 +32,7 @@ import io.revtree.cli.login.LogoutCommand;
 import io.revtree.cli.plan.ApplyCommand;
 import io.revtree.cli.plan.PlanCommand;
 import io.revtree.cli.proposal.ApproveCommand;
+import io.revtree.cli.proposal.CommentCommand;
 import io.revtree.cli.proposal.LandCommand;
 import io.revtree.cli.proposal.ProposalsCommand;
 import io.revtree.cli.proposal.ProposeCommand;
@@ -118,7 +118,7 @@ final class Commands {
                     .with("propose", ProposeCommand.class)
                     .with("proposals", ProposalsCommand.class)
                     .with("comment", CommentCommand.class)
-.with("approve", ApproveCommand.class)
+                    .with("approve", ApproveCommand.class)
                     .with("reject", RejectCommand.class)
                     .with("land", LandCommand.class),
             new Group("Confirmed commits")

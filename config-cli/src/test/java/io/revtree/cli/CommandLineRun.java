@@ -138,18 +138,15 @@ public final class CommandLineRun {
     }
 
     /** Runs a command with text on stdin. */
-    public Result runWith(String stdin, String... args) { return runWith(stdin.getBytes(StandardCharsets.UTF_8), args); }
+    public Result runWith(String stdin, String... args) {
+        return runWith(stdin.getBytes(StandardCharsets.UTF_8), args);
+    }
 
-public Result runWith(byte[] stdin, String... args) {
+    public Result runWith(byte[] stdin, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
-                new ByteArrayInputStream(stdin),
-                out,
-                err,
-                Map.copyOf(environment),
-                progressInterval,
-                interactive);
+                new ByteArrayInputStream(stdin), out, err, Map.copyOf(environment), progressInterval, interactive);
         int code = Main.run(terminal, args);
         return new Result(
                 String.join(" ", args),

@@ -47,8 +47,8 @@ enum Action {
     /** In three of seven scripts, devices inherit, and this step sets or overrides such a value at fixed places. */
     SET_INHERITED(0),
     /** Every fifth script has this step at fixed places. It takes a change of both teams' profiles one approval further. */
-REVIEW_TOGETHER(0),
-RESTORE_BACKUP(1),
+    REVIEW_TOGETHER(0),
+    RESTORE_BACKUP(1),
     PRUNE(3),
     REKEY(3),
     FOREIGN_EXPORT(2),

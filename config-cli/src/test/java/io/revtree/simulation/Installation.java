@@ -1,7 +1,5 @@
 package io.revtree.simulation;
 
-import io.revtree.service.access.Identity;
-import io.revtree.service.Proposals;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -19,9 +17,11 @@ import io.revtree.cli.proto.SchemaSources;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.service.Proposals;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.Audit;
+import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
 import io.revtree.service.agent.AgentService;
 import io.revtree.service.notify.EventKind;
@@ -85,8 +85,10 @@ final class Installation implements AutoCloseable {
         Schema schema = (actions.contains(Action.SET_IDENTITY) ? types : types.unique("Dev.ip")).build();
         String empty = """
                 {"sites": [{"name": "a"}, {"name": "b"}], "profs": [{"name": "core", "mtu": "1500"}, {"name": "edge", "mtu": "1500"}]}""";
-        if (actions.contains(Action.REVIEW_TOGETHER)) { empty = empty.replace("}]}", "}, {\"name\": \"of-a\"}, {\"name\": \"of-b\"}]}"); }
-ConfigRoot.builder(store, schema)
+        if (actions.contains(Action.REVIEW_TOGETHER)) {
+            empty = empty.replace("}]}", "}, {\"name\": \"of-a\"}, {\"name\": \"of-b\"}]}");
+        }
+        ConfigRoot.builder(store, schema)
                 .clock(clock)
                 .compress(false)
                 .create(new JsonCodec(schema.root()).read(empty, schema.root()))
@@ -113,9 +115,12 @@ ConfigRoot.builder(store, schema)
     }
 
     /** Returns the proposals as a token with the role write sees them. */
-Proposals proposalsOf(String token) { return service.as(access.permit(new Identity(token, Identity.Ceiling.WRITE), Audit.NONE)).proposals(); }
+    Proposals proposalsOf(String token) {
+        return service.as(access.permit(new Identity(token, Identity.Ceiling.WRITE), Audit.NONE))
+                .proposals();
+    }
 
-void startNotifications() {
+    void startNotifications() {
         receiver = new RecordingReceiver();
         earlierEvents = storedEvents();
         notifier = new Notifier(
@@ -129,8 +134,13 @@ void startNotifications() {
                         root.refresh().log().map(commit -> "commit https://page/commit/" + commit.id()),
                         root.confirmations().takenBack().stream()
                                 .map(each -> "rollback https://page/commit/" + each.commit()),
-                        root.proposalRecords().list().stream().filter(each -> !root.proposalRecords().comments().on(each).isEmpty()).map(each -> "comment https://page/proposals/" + each.getId()),
-root.proposalRecords().list().stream()
+                        root.proposalRecords().list().stream()
+                                .filter(each -> !root.proposalRecords()
+                                        .comments()
+                                        .on(each)
+                                        .isEmpty())
+                                .map(each -> "comment https://page/proposals/" + each.getId()),
+                        root.proposalRecords().list().stream()
                                 .map(each -> "proposal.opened https://page/proposals/" + each.getId()))
                 .flatMap(each -> each)
                 .toList();

@@ -160,24 +160,34 @@ class NotifierTest {
     }
 
     @Test
-void aCommentIsToldWithoutItsTextToThoseWhoAsk() throws InterruptedException {
-run(() -> {
-RecordingReceiver others = new RecordingReceiver();
-serve(EventKind.COMMENT);
-serve(store, new EventReceiver("reviews", Set.of(EventKind.PROPOSAL), Region.ALL, others),
-new EventReceiver("elsewhere", Set.of(EventKind.COMMENT), root.head().region(List.of("/devices/d2")), Set.of(EventKind.COMMENT), others));
-root.branch("work", "main").setField("/devices/d1", "vlan", 7);
-RootService service = new RootService(root, false);
-service.as("anna").proposals().propose("work", null, "VLAN 7", null);
-service.as("ben").proposals().comment(1, "hunter2", null);
-service.as("cleo").proposals().comment(1, "hunter2", null);
-pass(5);
+    void aCommentIsToldWithoutItsTextToThoseWhoAsk() throws InterruptedException {
+        run(() -> {
+            RecordingReceiver others = new RecordingReceiver();
+            serve(EventKind.COMMENT);
+            serve(
+                    store,
+                    new EventReceiver("reviews", Set.of(EventKind.PROPOSAL), Region.ALL, others),
+                    new EventReceiver(
+                            "elsewhere",
+                            Set.of(EventKind.COMMENT),
+                            root.head().region(List.of("/devices/d2")),
+                            Set.of(EventKind.COMMENT),
+                            others));
+            root.branch("work", "main").setField("/devices/d1", "vlan", 7);
+            RootService service = new RootService(root, false);
+            service.as("anna").proposals().propose("work", null, "VLAN 7", null);
+            service.as("ben").proposals().comment(1, "hunter2", null);
+            service.as("cleo").proposals().comment(1, "hunter2", null);
+            pass(5);
 
-assertThat(ops.lines("type", "proposal", "author", "title")).containsExactly("comment 1 ben VLAN 7", "comment 1 cleo VLAN 7");
-assertThat(ops.events.toString()).doesNotContain("hunter2");
-assertThat(others.lines("type")).containsExactly("proposal.opened"); }); }
+            assertThat(ops.lines("type", "proposal", "author", "title"))
+                    .containsExactly("comment 1 ben VLAN 7", "comment 1 cleo VLAN 7");
+            assertThat(ops.events.toString()).doesNotContain("hunter2");
+            assertThat(others.lines("type")).containsExactly("proposal.opened");
+        });
+    }
 
-@Test
+    @Test
     void patternsSelectCommitsAndTheirPaths() throws InterruptedException {
         run(() -> {
             serve(store, new EventReceiver("ops", Set.of(COMMIT), root.head().region(List.of("/devices/d1/**")), ops));

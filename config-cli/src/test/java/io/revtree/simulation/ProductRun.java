@@ -219,7 +219,7 @@ final class ProductRun {
             case AMEND -> proposals.amend(step);
             case APPROVE -> proposals.approve(step);
             case REVIEW_TOGETHER -> proposals.reviewTogether(step);
-case LAND -> proposals.land(step);
+            case LAND -> proposals.land(step);
             case EXPORT -> folder.export(step);
             case FOREIGN_EXPORT -> folder.exportElsewhere(step);
             case EDIT_FILE -> folder.edit(step);
@@ -294,7 +294,7 @@ case LAND -> proposals.land(step);
         hosts.finish();
         restUntilNextStep();
         proposals.checkComments();
-product.checkNotifications();
+        product.checkNotifications();
         product.checkSecrets();
     }
 

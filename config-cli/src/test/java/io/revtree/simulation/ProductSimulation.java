@@ -72,8 +72,10 @@ final class ProductSimulation {
                 .map(step -> seed % 3 == 0 && step.number() % 8 >= 6
                         ? new Step(step.number(), Action.REPLACE, step.seed())
                         : step)
-                .map(step -> seed % 5 == 1 && step.number() % 4 == 3 ? new Step(step.number(), Action.REVIEW_TOGETHER, step.seed()) : step)
-.flatMap(step -> seed % 3 == 0 && step.number() == 1
+                .map(step -> seed % 5 == 1 && step.number() % 4 == 3
+                        ? new Step(step.number(), Action.REVIEW_TOGETHER, step.seed())
+                        : step)
+                .flatMap(step -> seed % 3 == 0 && step.number() == 1
                         ? Stream.of(new Step(0, Action.SET_IDENTITY, 0), step)
                         : Stream.of(step))
                 .toList();

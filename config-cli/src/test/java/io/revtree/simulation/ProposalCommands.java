@@ -1,17 +1,15 @@
 package io.revtree.simulation;
 
-import io.revtree.service.TreeService;
-import io.revtree.service.Review;
-import java.util.function.Function;
-import io.revtree.service.request.Write;
-import io.revtree.service.Proposals;
-import org.jspecify.annotations.Nullable;
 import static io.revtree.simulation.Installation.MAIN;
 
 import io.revtree.ChangeId;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
+import io.revtree.service.Proposals;
+import io.revtree.service.Review;
+import io.revtree.service.TreeService;
 import io.revtree.service.request.Passage;
+import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The commands that propose, review and land changes. */
 final class ProposalCommands {
@@ -33,12 +33,12 @@ final class ProposalCommands {
     /** The changes that the approvers of each proposal have seen. */
     private final Map<Long, List<Outcome>> approved = new HashMap<>();
 
-private final Map<Long, List<String>> comments = new TreeMap<>();
+    private final Map<Long, List<String>> comments = new TreeMap<>();
 
-/** The proposal for both teams' profiles, and the change that each of its approvers has seen. */
-private @Nullable Proposal shared;
+    /** The proposal for both teams' profiles, and the change that each of its approvers has seen. */
+    private @Nullable Proposal shared;
 
-private final Map<String, ChangeId> sharedApprovals = new HashMap<>();
+    private final Map<String, ChangeId> sharedApprovals = new HashMap<>();
 
     ProposalCommands(Installation product, CheckedCalls calls, TreeCommands tree) {
         this.product = product;
@@ -66,7 +66,7 @@ private final Map<String, ChangeId> sharedApprovals = new HashMap<>();
         }
         if (proposal != null) {
             open.put(step.number(), proposal);
-comment(proposal.id());
+            comment(proposal.id());
         }
     }
 
@@ -80,7 +80,7 @@ comment(proposal.id());
                 step.user(),
                 "changed the hidden proposal",
                 proposal.id());
-comment(proposal.id());
+        comment(proposal.id());
     }
 
     void approve(Step step) {
@@ -119,47 +119,79 @@ comment(proposal.id());
     }
 
     void reviewTogether(Step step) {
-Proposal proposal = shared != null ? shared : proposeShared(step);
-shared = null; // a refusal gives it up
-long id = proposal.id();
-Outcome shown = review(User.ADMIN, id);
-ChangeId change = shown.changeId();
-if (change == null) { throw new Step.Inapplicable(); }
-List<String> waiting = new ArrayList<>(List.of("a", "b", User.CHECK));
-waiting.removeIf(name -> change.equals(sharedApprovals.get(name)));
-Proposal.Status status = product.as(User.ADMIN).proposals().review(id, 0).proposal().status();
-Promise.LANDS_AS_SHOWN.check(status != (waiting.isEmpty() ? Proposal.Status.NEEDS_APPROVAL : Proposal.Status.READY), status, "without", waiting);
-if (waiting.isEmpty()) {
-calls.log(step, step.user(), "revtree land " + id);
-calls.commit(step, MAIN, tree.merging(proposal.branch(), MAIN), shown, service -> service.proposals().land(id, null, CheckedCalls.CHANGES_MAX));
-} else {
-String approver = step.choose("approver", waiting);
-calls.log(step, User.ADMIN, "# " + approver + " approves proposal " + id);
-product.proposalsOf(approver).approve(id, change, 0);
-sharedApprovals.put(approver, change);
-shared = proposal; } }
+        Proposal proposal = shared != null ? shared : proposeShared(step);
+        shared = null; // a refusal gives it up
+        long id = proposal.id();
+        Outcome shown = review(User.ADMIN, id);
+        ChangeId change = shown.changeId();
+        if (change == null) {
+            throw new Step.Inapplicable();
+        }
+        List<String> waiting = new ArrayList<>(List.of("a", "b", User.CHECK));
+        waiting.removeIf(name -> change.equals(sharedApprovals.get(name)));
+        Proposal.Status status =
+                product.as(User.ADMIN).proposals().review(id, 0).proposal().status();
+        Promise.LANDS_AS_SHOWN.check(
+                status != (waiting.isEmpty() ? Proposal.Status.NEEDS_APPROVAL : Proposal.Status.READY),
+                status,
+                "without",
+                waiting);
+        if (waiting.isEmpty()) {
+            calls.log(step, step.user(), "revtree land " + id);
+            calls.commit(
+                    step,
+                    MAIN,
+                    tree.merging(proposal.branch(), MAIN),
+                    shown,
+                    service -> service.proposals().land(id, null, CheckedCalls.CHANGES_MAX));
+        } else {
+            String approver = step.choose("approver", waiting);
+            calls.log(step, User.ADMIN, "# " + approver + " approves proposal " + id);
+            product.proposalsOf(approver).approve(id, change, 0);
+            sharedApprovals.put(approver, change);
+            shared = proposal;
+        }
+    }
 
-private Proposal proposeShared(Step step) {
-calls.log(step, User.ADMIN, "revtree set '/profs/of-*' mtu=" + step.value("mtu") + " --propose");
-TreeService admin = product.as(User.ADMIN);
-Function<User, Write> edit = team -> TreeCommands.assignment(new Cell(team.profile(), "mtu"), step.value("mtu"));
-Proposal proposal = Objects.requireNonNull(admin.head(MAIN).write(edit.apply(User.A), CheckedCalls.options(false).by(Passage.PROPOSAL)).proposal());
-admin.head(proposal.branch()).write(edit.apply(User.B), CheckedCalls.options(false));
-comment(proposal.id());
-return proposal; }
+    private Proposal proposeShared(Step step) {
+        calls.log(step, User.ADMIN, "revtree set '/profs/of-*' mtu=" + step.value("mtu") + " --propose");
+        TreeService admin = product.as(User.ADMIN);
+        Function<User, Write> edit =
+                team -> TreeCommands.assignment(new Cell(team.profile(), "mtu"), step.value("mtu"));
+        Proposal proposal = Objects.requireNonNull(admin.head(MAIN)
+                .write(edit.apply(User.A), CheckedCalls.options(false).by(Passage.PROPOSAL))
+                .proposal());
+        admin.head(proposal.branch()).write(edit.apply(User.B), CheckedCalls.options(false));
+        comment(proposal.id());
+        return proposal;
+    }
 
-/** Quotes the whole change of an open proposal, so that a team which wrongly reads the comment learns the other team's values. */
-private void comment(long id) {
-Proposals admin = product.as(User.ADMIN).proposals();
-Review review = admin.review(id, CheckedCalls.CHANGES_MAX);
-if (review.mayComment()) { comments.computeIfAbsent(id, none -> new ArrayList<>()).add(admin.comment(id, review.change().changes().shown().toString(), null).text()); } }
+    /** Quotes the whole change of an open proposal, so that a team which wrongly reads the comment learns the other team's values. */
+    private void comment(long id) {
+        Proposals admin = product.as(User.ADMIN).proposals();
+        Review review = admin.review(id, CheckedCalls.CHANGES_MAX);
+        if (review.mayComment()) {
+            comments.computeIfAbsent(id, none -> new ArrayList<>())
+                    .add(admin.comment(id, review.change().changes().shown().toString(), null)
+                            .text());
+        }
+    }
 
-void checkComments() {
-comments.forEach((id, texts) -> Promise.NOTHING_LOST.check(
-product.as(User.ADMIN).proposals().review(id, 0).comments().stream().map(Review.Comment::text).toList().equals(texts), "proposal", id, "has other comments"));
-for (User team : User.TEAMS) { product.as(team).proposals().list(true).forEach(each -> review(team, each.id())); } }
+    void checkComments() {
+        comments.forEach((id, texts) -> Promise.NOTHING_LOST.check(
+                product.as(User.ADMIN).proposals().review(id, 0).comments().stream()
+                        .map(Review.Comment::text)
+                        .toList()
+                        .equals(texts),
+                "proposal",
+                id,
+                "has other comments"));
+        for (User team : User.TEAMS) {
+            product.as(team).proposals().list(true).forEach(each -> review(team, each.id()));
+        }
+    }
 
-private Outcome review(User user, long id) {
+    private Outcome review(User user, long id) {
         return calls.ask(user, service -> service.proposals().review(id, CheckedCalls.CHANGES_MAX))
                 .change();
     }

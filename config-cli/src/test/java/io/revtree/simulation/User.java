@@ -19,24 +19,30 @@ enum User {
     static final String PROTECTED = "/profs/core";
 
     /** The token that must approve each change of the teams' own profiles. */
-static final String CHECK = "ci";
+    static final String CHECK = "ci";
 
-static final AccessPolicy POLICY = new AccessPolicy() {
+    static final AccessPolicy POLICY = new AccessPolicy() {
         @Override
         public List<Grant> grants(Identity caller) {
-            if (caller.name().equals(CHECK)) { return List.of(new Grant(List.of("/profs/**"), List.of(), List.of(), List.of("/profs/**"), Grant.ALL_BRANCHES)); }
-User team = valueOf(caller.name().toUpperCase(Locale.ROOT));
+            if (caller.name().equals(CHECK)) {
+                return List.of(new Grant(
+                        List.of("/profs/**"), List.of(), List.of(), List.of("/profs/**"), Grant.ALL_BRANCHES));
+            }
+            User team = valueOf(caller.name().toUpperCase(Locale.ROOT));
             String site = team.site() + "/**";
             return List.of(new Grant(
                     List.of(),
                     List.of(site, "/profs/**"),
                     team == A ? List.of(site) : List.of(),
-                    List.of(site, PROTECTED, "/profs/edge", team.profile()), List.of("main", team + "/*")));
+                    List.of(site, PROTECTED, "/profs/edge", team.profile()),
+                    List.of("main", team + "/*")));
         }
 
         @Override
         public List<Protection> protections() {
-            return List.of(new Protection("main", List.of(PROTECTED), 1), new Protection("main", List.of(A.profile(), B.profile()), 1, List.of("token:" + CHECK)));
+            return List.of(
+                    new Protection("main", List.of(PROTECTED), 1),
+                    new Protection("main", List.of(A.profile(), B.profile()), 1, List.of("token:" + CHECK)));
         }
     };
 
@@ -57,9 +63,11 @@ User team = valueOf(caller.name().toUpperCase(Locale.ROOT));
     }
 
     /** Returns the profile that only this team approves. */
-String profile() { return "/profs/of-" + this; }
+    String profile() {
+        return "/profs/of-" + this;
+    }
 
-String branch() {
+    String branch() {
         return this + "/work";
     }
 

@@ -1,6 +1,5 @@
 package io.revtree.proposal;
 
-import io.revtree.internal.workflow.proposal.ProposalComments;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigException;
@@ -12,6 +11,7 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.proposal.Landings;
+import io.revtree.internal.workflow.proposal.ProposalComments;
 import io.revtree.internal.workflow.proposal.ProposalEntries;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
 import io.revtree.internal.workflow.records.Workflow;
@@ -60,7 +60,7 @@ public final class ProposalRecords implements Workflow {
     private final BiConsumer<String, Duration> deleteBranch;
     private final ProposalEntries entries;
     private final Landings landings;
-private final ProposalComments comments;
+    private final ProposalComments comments;
 
     /** @param deleteBranch deletes a branch with a grace */
     public ProposalRecords(Repository repository, BiConsumer<String, Duration> deleteBranch) {
@@ -68,7 +68,7 @@ private final ProposalComments comments;
         this.deleteBranch = deleteBranch;
         this.entries = new ProposalEntries(repository);
         this.landings = new Landings(repository, entries);
-this.comments = new ProposalComments(repository, entries);
+        this.comments = new ProposalComments(repository, entries);
     }
 
     /** Returns whether the tree's format can hold proposals. If not, reads find none. */
@@ -81,15 +81,23 @@ this.comments = new ProposalComments(repository, entries);
         return repository.settings().author();
     }
 
-    public ProposalComments comments() { return comments; }
+    public ProposalComments comments() {
+        return comments;
+    }
 
-/** Stops release 0.4 from using proposals while protections require approvers. It is let in again only if no proposal is open. */
-public void markRequiredApprovers(boolean exist) { if (areSupported()) { entries.markRequiredApprovers(exist); } }
+    /** Stops release 0.4 from using proposals while protections require approvers. It is let in again only if no proposal is open. */
+    public void markRequiredApprovers(boolean exist) {
+        if (areSupported()) {
+            entries.markRequiredApprovers(exist);
+        }
+    }
 
-/** Returns the id of the change for which an approval was given. */
-public static String changeOf(Approval approval) { return approval.getPartialChange().isEmpty() ? approval.getChange() : approval.getPartialChange(); }
+    /** Returns the id of the change for which an approval was given. */
+    public static String changeOf(Approval approval) {
+        return approval.getPartialChange().isEmpty() ? approval.getChange() : approval.getPartialChange();
+    }
 
-/** Returns the commits that a merge would bring. */
+    /** Returns the commits that a merge would bring. */
     public ProposedCommits commits(CommitId merged, CommitId into) {
         return ProposedCommits.of(repository.commits(), merged, into);
     }
@@ -205,7 +213,9 @@ public static String changeOf(Approval approval) { return approval.getPartialCha
                         .filter(each -> !changeOf(each).equals(changeOf(approval)))
                         .findFirst()
                         .orElseThrow(() -> new LimitExceededException(
-                                "/", "the change has " + APPROVALS_MAX + " approvals, and takes no more; land it, or split it if paths still wait")));
+                                "/",
+                                "the change has " + APPROVALS_MAX
+                                        + " approvals, and takes no more; land it, or split it if paths still wait")));
             }
             return old.clearApprovals().addAllApprovals(all).addApprovals(approval);
         }));
@@ -266,7 +276,9 @@ public static String changeOf(Approval approval) { return approval.getPartialCha
     public void beforePrune() {
         try {
             List<Entry> unused = list();
-if (areSupported()) { comments.removeOrphans(); }
+            if (areSupported()) {
+                comments.removeOrphans();
+            }
         } catch (ConfigException e) {
             LOG.warn("the proposals cannot be settled before the prune: {}", e.getMessage());
         }

@@ -1,6 +1,5 @@
 package io.revtree.server;
 
-import io.revtree.service.access.Access;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.revtree.ConfigRoot;
 import io.revtree.examples.access.Network;
+import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
@@ -271,9 +271,9 @@ class AccessFileSyntaxTest {
                 .hasMessageContaining("name a regular file");
     }
 
-@Test
-void requiredApproversHaveNamesAndFitIntoAProposal() {
-String text = ISSUERS + """
+    @Test
+    void requiredApproversHaveNamesAndFitIntoAProposal() {
+        String text = ISSUERS + """
                 protect:
                   - {branch: main, paths: /**, approvals: 0, required: ["token:ci", "group:corp/a"]}
                   - {branch: main, paths: /**, approvals: 0, required: []}
@@ -283,19 +283,39 @@ String text = ISSUERS + """
                   - {branch: main, paths: /**, approvals: 32, required: "token:ci"}
                 """;
 
-assertThat(String.join("\n", problems(text.getBytes(UTF_8)))).hasLineCount(5)
-.containsSubsequence("6: ", "name an approver", "7: ci is not a caller", "8: there is no issuer", "9: ", "not claims", "10: ", "at most 32"); }
+        assertThat(String.join("\n", problems(text.getBytes(UTF_8))))
+                .hasLineCount(5)
+                .containsSubsequence(
+                        "6: ",
+                        "name an approver",
+                        "7: ci is not a caller",
+                        "8: there is no issuer",
+                        "9: ",
+                        "not claims",
+                        "10: ",
+                        "at most 32");
+    }
 
-@Test
-void aRequiredApproverWhoCannotApproveIsAWarning() throws IOException {
-AccessFile file = open(ISSUERS + """
+    @Test
+    void aRequiredApproverWhoCannotApproveIsAWarning() throws IOException {
+        AccessFile file = open(ISSUERS + """
                 rules:
                   - {who: ["token:good", "token:gone", "token:reader", "group:corp/a"], read: /**, approve: /devices/**}
                   - {who: "token:narrow", read: /**, approve: /devices/a/**}
                 protect:
                   - {branch: main, paths: /devices/**, required: ["token:good", "group:corp/a", "token:gone", "token:reader", "token:narrow"]}
                 """);
-Access access = new Access(ROOT, file, who -> switch (who.name()) { case "gone" -> null; case "reader" -> new Identity("reader", Ceiling.READ); default -> who; });
+        Access access = new Access(ROOT, file, who -> switch (who.name()) {
+            case "gone" -> null;
+            case "reader" -> new Identity("reader", Ceiling.READ);
+            default -> who;
+        });
 
-assertThat(String.join("\n", access.warnings())).hasLineCount(3).contains("token:gone, but there is no such token", "token:reader, but that token has the role read", "token:narrow, but its rules"); }
+        assertThat(String.join("\n", access.warnings()))
+                .hasLineCount(3)
+                .contains(
+                        "token:gone, but there is no such token",
+                        "token:reader, but that token has the role read",
+                        "token:narrow, but its rules");
+    }
 }

@@ -59,6 +59,8 @@ final class AllowedDifferences {
         }
         if (text.contains("\"has_hidden\":true")) {
             // The exception: the approvals that a partly readable proposal lacks.
+            text = text.replaceAll(",?\\{(\"paths\":\\[],\"count\":0,)?\"approvals_missing\":[^}]*}", "")
+                    .replace(",\"waiting\":[]", "");
             text = text.replaceAll(",\"approvals_missing\":\\d+", "");
         }
         if (request.names("arrival")) {

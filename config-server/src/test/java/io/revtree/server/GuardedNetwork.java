@@ -53,9 +53,11 @@ final class GuardedNetwork implements AutoCloseable {
                 .build();
     }
 
-    void enforce(AccessPolicy inForce) { policy = inForce; }
+    void enforce(AccessPolicy inForce) {
+        policy = inForce;
+    }
 
-/** Puts a policy in force, with the rights of users by their names. */
+    /** Puts a policy in force, with the rights of users by their names. */
     void enforce(Map<String, List<Grant>> grants, Protection... protections) {
         policy = new AccessPolicy() {
             @Override

@@ -1,50 +1,65 @@
 package io.revtree.server;
 
-import java.util.Objects;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.revtree.service.Proposal;
+import io.revtree.service.Proposals;
 import io.revtree.service.Review;
-import java.util.List;
+import io.revtree.service.access.Grant;
 import io.revtree.service.access.Protection;
 import java.nio.file.Path;
-import io.revtree.service.access.Grant;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
-import io.revtree.service.Proposals;
-import io.revtree.service.Proposal;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The heirs of a changed layer belong to the change, for approvals and for comments. */
 class HeirReviewTest {
-private final LayeredFleet fleet;
-private final long id;
+    private final LayeredFleet fleet;
+    private final long id;
 
-HeirReviewTest(@TempDir Path folder) {
-fleet = new LayeredFleet(folder);
-fleet.protections.add(new Protection("main", List.of("/hosts/*"), 1));
-id = fleet.propose(LayeredFleet.set("/groups/core", "mtu=9000")); }
+    HeirReviewTest(@TempDir Path folder) {
+        fleet = new LayeredFleet(folder);
+        fleet.protections.add(new Protection("main", List.of("/hosts/*"), 1));
+        id = fleet.propose(LayeredFleet.set("/groups/core", "mtu=9000"));
+    }
 
-@AfterEach
-void close() { fleet.close(); }
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
 
-private Review approve(String host) {
-Proposals owner = fleet.as(host, new Grant(List.of("/**"), List.of(), List.of(), List.of("/hosts/" + host), Grant.ALL_BRANCHES)).proposals();
-return owner.approve(id, Objects.requireNonNull(owner.review(id, 0).change().changeId()), 0); }
+    private Review approve(String host) {
+        Proposals owner = fleet.as(
+                        host,
+                        new Grant(List.of("/**"), List.of(), List.of(), List.of("/hosts/" + host), Grant.ALL_BRANCHES))
+                .proposals();
+        return owner.approve(
+                id, Objects.requireNonNull(owner.review(id, 0).change().changeId()), 0);
+    }
 
-@Test
-void eachHeirWhoseValuesChangeNeedsItsApproval() {
-assertThatThrownBy(() -> approve("h3")).hasMessageContaining("lacks the right");
-assertThat(approve("h1").waiting().get(0).paths()).containsExactly("/hosts/h2");
-assertThat(approve("h2").proposal().status()).isEqualTo(Proposal.Status.READY); }
+    @Test
+    void eachHeirWhoseValuesChangeNeedsItsApproval() {
+        assertThatThrownBy(() -> approve("h3")).hasMessageContaining("lacks the right");
+        assertThat(approve("h1").waiting().get(0).paths()).containsExactly("/hosts/h2");
+        assertThat(approve("h2").proposal().status()).isEqualTo(Proposal.Status.READY);
+    }
 
-@Test
-void aCommentIsHiddenByAnHeirThatOnlyTheTargetHadForAWhile() {
-Proposals rita = fleet.as("rita", Grant.reading("/groups/*", "/hosts/h1", "/hosts/h2")).proposals();
-rita.comment(id, "two hosts", null);
-fleet.commit("/hosts/x", "groups=[\"core\"]");
-fleet.admin().proposals().comment(id, "also x", null);
-assertThat(rita.review(id, 0).comments()).isEmpty();
-assertThat(rita.review(id, 0).waiting().toString()).doesNotContain("/hosts/x");
+    @Test
+    void aCommentIsHiddenByAnHeirThatOnlyTheTargetHadForAWhile() {
+        Proposals rita = fleet.as("rita", Grant.reading("/groups/*", "/hosts/h1", "/hosts/h2"))
+                .proposals();
+        rita.comment(id, "two hosts", null);
+        fleet.commit("/hosts/x", "groups=[\"core\"]");
+        fleet.admin().proposals().comment(id, "also x", null);
+        assertThat(rita.review(id, 0).comments()).isEmpty();
+        assertThat(rita.review(id, 0).waiting().toString()).doesNotContain("/hosts/x");
 
-fleet.commit("/hosts/x", "mtu=1");
-assertThat(rita.review(id, 0).comments()).extracting(Review.Comment::text).containsExactly("two hosts"); }
+        fleet.commit("/hosts/x", "mtu=1");
+        assertThat(rita.review(id, 0).comments())
+                .extracting(Review.Comment::text)
+                .containsExactly("two hosts");
+    }
 }

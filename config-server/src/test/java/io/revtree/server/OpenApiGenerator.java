@@ -141,21 +141,29 @@ final class OpenApiGenerator {
         String[] prose = (Javadoc.of(type.request()).markdown() + role).split("\\.( |$)", 2);
         describe(operation.put("summary", prose[0]), prose.length > 1 ? prose[1] : "");
         for (Member member : RecordType.of(type.request()).members()) {
-            if (member.has(Adapter.IN_BODY)) { operation.set("requestBody", body(member)); } else { operation.withArrayProperty("parameters").add(parameter(type, member)); }
+            if (member.has(Adapter.IN_BODY)) {
+                operation.set("requestBody", body(member));
+            } else {
+                operation.withArrayProperty("parameters").add(parameter(type, member));
+            }
         }
         operation.set("responses", responses(type));
         return operation;
     }
 
     private static ObjectNode body(Member member) {
-ObjectNode schema = typed("object");
-schema.putArray("required").add(member.name());
-schema.putObject("properties").set(member.name(), describe(typed("string"), Javadoc.of(member.accessor()).markdown()));
-ObjectNode body = JSON.createObjectNode().put("required", true);
-body.putObject("content").putObject("application/json").set("schema", schema);
-return body; }
+        ObjectNode schema = typed("object");
+        schema.putArray("required").add(member.name());
+        schema.putObject("properties")
+                .set(
+                        member.name(),
+                        describe(typed("string"), Javadoc.of(member.accessor()).markdown()));
+        ObjectNode body = JSON.createObjectNode().put("required", true);
+        body.putObject("content").putObject("application/json").set("schema", schema);
+        return body;
+    }
 
-private ObjectNode responses(OperationType type) {
+    private ObjectNode responses(OperationType type) {
         ObjectNode responses = JSON.createObjectNode();
         if (type.answer() == Operation.NoContent.class) {
             responses.putObject("204").put("description", "It is done.");

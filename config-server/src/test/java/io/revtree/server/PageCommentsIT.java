@@ -1,90 +1,107 @@
 package io.revtree.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
+import io.revtree.service.root.RootService;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import io.revtree.service.root.RootService;
-import io.revtree.CommitOptions;
-import java.io.IOException;
-import org.openqa.selenium.Keys;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
 /** A review across teams on the page: the paths that wait, and the comments. */
 class PageCommentsIT {
-private static final String DIFF = """
+    private static final String DIFF = """
             --- olt-01.cfg
             +++ olt-01.cfg
             @@ -4,3 +4,3 @@
              interface uplink
             -    switchport access vlan 7
             +    switchport access vlan 300
-                 description <b>to the core</b>, by way of the patch panel in rack 12""";
+                 description <core>, by way of the patch panel in rack 12""";
 
-private static final String FIELD = ".comments textarea";
+    private static final String FIELD = ".comments textarea";
 
-private final GuardedNetwork network;
-private final ConfigBranch branch;
-private final RootService service;
+    private final GuardedNetwork network;
+    private final ConfigBranch branch;
+    private final RootService service;
 
-PageCommentsIT(@TempDir Path folder) throws IOException {
-network = new GuardedNetwork(folder);
-network.enforce(AccessFile.open(Files.writeString(folder.resolve("access.yaml"), """
+    PageCommentsIT(@TempDir Path folder) throws IOException {
+        network = new GuardedNetwork(folder);
+        network.enforce(AccessFile.open(Files.writeString(folder.resolve("access.yaml"), """
                 rules:
-                  - {who: "token:Ben", read: /**, approve: /devices/olt-01/**}
+                  - {who: "token:Ben", write: /**, approve: /devices/olt-01/**}
                   - {who: "token:Cleo", read: /**, approve: /devices/olt-02/**}
                   - {who: "token:ci", read: /**, approve: /**}
                 protect: [{branch: main, paths: /devices/**, required: "token:ci"}]
-                """), network.root).get());
-branch = network.root.branch("business", "main").with(CommitOptions.standard().author("Anna").message("Move to the business VLAN"));
-branch.setField("/devices/olt-01", "vlan", 300);
-service = new RootService(network.root, false);
-service.as("Anna").proposals().propose("business", null, "Move to the business VLAN", null); }
+                """), network.root)
+                .get());
+        branch = network.root
+                .branch("business", "main")
+                .with(CommitOptions.standard().author("Anna").message("Move to the business VLAN"));
+        branch.setField("/devices/olt-01", "vlan", 300);
+        service = new RootService(network.root, false);
+        service.as("Anna").proposals().propose("business", null, "Move to the business VLAN", null);
+    }
 
-@AfterEach
-void close() { network.close(); }
+    @AfterEach
+    void close() {
+        network.close();
+    }
 
-@Test
-void aTeamApprovesItsPartAndADiffStaysText() throws IOException {
-service.as("Cleo").proposals().comment(1, "Please move olt-02 too.", null);
-branch.setField("/devices/olt-02", "vlan", 300);
-service.as("ci").proposals().comment(1, DIFF, null);
-try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
-ben.resize(1100, 1150);
-ben.find(".unapproved li", "token:Ben");
-ben.find("button.main", "Approve").click();
-ben.find(".verdict", "Needs more approvals");
-assertThat(ben.find(".unapproved li", "token:Cleo").getText()).contains("token:ci", "olt-02").doesNotContain("olt-01");
-assertThat(ben.all("main button.main")).isEmpty();
-assertThat(ben.find(".comments li", "on an earlier change").getText()).contains("Cleo");
-assertThat(ben.find(".comments .fixed").getText()).isEqualTo(DIFF);
+    @Test
+    void aTeamApprovesItsPartAndADiffStaysText() throws IOException {
+        service.as("Cleo").proposals().comment(1, "Please move olt-02 too.", null);
+        branch.setField("/devices/olt-02", "vlan", 300);
+        service.as("ci").proposals().comment(1, DIFF, null);
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            ben.resize(1100, 940);
+            ben.find(".unapproved li", "token:Ben");
+            ben.find("button.main", "Approve").click();
+            ben.find(".verdict", "Needs more approvals");
+            assertThat(ben.find(".unapproved li", "token:Cleo").getText())
+                    .contains("token:ci", "olt-02")
+                    .doesNotContain("olt-01");
+            assertThat(ben.all("main button.main")).isEmpty();
+            assertThat(ben.find(".comments li", "on an earlier change").getText())
+                    .contains("Cleo");
+            assertThat(ben.find(".comments .fixed").getText()).isEqualTo(DIFF);
 
-PagePicturesIT.take(ben, "review.png");
-assertThat(ben.violations()).isEmpty();
-assertThat(ben.violationsInTheDark()).isEmpty();
-ben.usePhone();
-assertThat(ben.run("const {scrollWidth, clientWidth} = document.documentElement; return String(scrollWidth - clientWidth)")).isEqualTo("0"); } }
+            PagePicturesIT.take(ben, "review.png");
+            assertThat(ben.violations()).isEmpty();
+            assertThat(ben.violationsInTheDark()).isEmpty();
+            ben.usePhone();
+            assertThat(
+                            ben.run(
+                                    "const {scrollWidth, clientWidth} = document.documentElement; return String(scrollWidth - clientWidth)"))
+                    .isEqualTo("0");
+        }
+    }
 
-@Test
-void aHalfTypedCommentSurvivesUpdatesAReloadAndARefusal() throws IOException {
-try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
-ben.find(FIELD).sendKeys("Not Friday", Keys.HOME, Keys.RIGHT, Keys.RIGHT, Keys.RIGHT);
-service.as("Cleo").proposals().comment(1, "When?", null);
-ben.find(".comments li", "When?");
-ben.press(" before");
-ben.reload();
-assertThat(ben.find(FIELD).getDomProperty("value")).isEqualTo("Not before Friday");
+    @Test
+    void aHalfTypedCommentSurvivesUpdatesAReloadAndARefusal() throws IOException {
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            ben.find(FIELD).sendKeys("Not Friday", Keys.HOME, Keys.RIGHT, Keys.RIGHT, Keys.RIGHT);
+            service.as("Cleo").proposals().comment(1, "When?", null);
+            ben.find(".comments li", "When?");
+            ben.press(" before");
+            ben.reload();
+            assertThat(ben.find(FIELD).getDomProperty("value")).isEqualTo("Not before Friday");
 
-ben.hold("/comments?");
-ben.find(".comments button").click();
-ben.awaitHeld();
-branch.setField("/devices/olt-01", "vlan", 310);
-ben.release();
-ben.find(".comments .problem", "has just changed");
-ben.find(".review .after", "310");
-ben.find(".comments button").click();
-ben.find(".comments li", "Not before Friday");
-assertThat(ben.find(FIELD).getDomProperty("value")).isEmpty(); } }
+            ben.hold("/comments?");
+            ben.find(".comments button").click();
+            ben.awaitHeld();
+            branch.setField("/devices/olt-01", "vlan", 310);
+            ben.release();
+            ben.find(".comments .problem", "has just changed");
+            ben.find(".review .after", "310");
+            ben.find(".comments button").click();
+            ben.find(".comments li", "Not before Friday");
+            assertThat(ben.find(FIELD).getDomProperty("value")).isEmpty();
+        }
+    }
 }

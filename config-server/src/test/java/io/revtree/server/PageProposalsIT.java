@@ -129,7 +129,7 @@ class PageProposalsIT {
             ben.find(".approvals .void", "Ben approved");
             ben.find(".top nav .count");
             ben.find("button.main:enabled", "Approve");
-            
+
             assertThat(ben.violations()).isEmpty();
             assertThat(ben.violationsInTheDark()).isEmpty();
 

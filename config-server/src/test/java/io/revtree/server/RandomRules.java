@@ -48,7 +48,7 @@ record RandomRules(List<Grant> ofCaller, @Override List<Protection> protections)
         for (int more = random.nextInt(3); more > 0; more--) {
             List<String> paths = random.nextInt(4) == 0 ? first.subList(0, 1) : patterns(random, 1, 2);
             List<String> required = more == 2 ? List.of("token:" + CALLER) : List.of();
-protections.add(new Protection(pick(random, List.of("main", "main", "team/*")), paths, 1, required));
+            protections.add(new Protection(pick(random, List.of("main", "main", "team/*")), paths, 1, required));
         }
         Random own = new Random(grants.toString().hashCode());
         List<String> driven = Stream.generate(() -> pattern(own, pick(own, DriveCheck.SWITCHES)))
@@ -141,12 +141,17 @@ protections.add(new Protection(pick(random, List.of("main", "main", "team/*")), 
     }
 
     /** Returns whether a node has the approvals that it needs. Only the caller is ever required, and the others may approve everything. */
-boolean isApproved(String branch, String node, List<String> approvers) {
-boolean byCaller = approvers.contains(CALLER) && mayApprove(node);
-boolean isCounted = approvers.stream().anyMatch(name -> !name.equals(CALLER)) || (byCaller && protections.stream().allMatch(each -> each.required().isEmpty()));
-return protections.stream().filter(each -> covers(each.branch(), branch) && matches(each.paths(), node)).allMatch(each -> isCounted && (byCaller || each.required().isEmpty())); }
+    boolean isApproved(String branch, String node, List<String> approvers) {
+        boolean byCaller = approvers.contains(CALLER) && mayApprove(node);
+        boolean isCounted = approvers.stream().anyMatch(name -> !name.equals(CALLER))
+                || (byCaller
+                        && protections.stream().allMatch(each -> each.required().isEmpty()));
+        return protections.stream()
+                .filter(each -> covers(each.branch(), branch) && matches(each.paths(), node))
+                .allMatch(each -> isCounted && (byCaller || each.required().isEmpty()));
+    }
 
-private Stream<Grant> writingOn(String branch) {
+    private Stream<Grant> writingOn(String branch) {
         return ofCaller.stream()
                 .filter(grant ->
                         !grant.write().isEmpty() && grant.branches().stream().anyMatch(name -> covers(name, branch)));

@@ -108,8 +108,12 @@ final class TwinHistories {
             sendToBoth(
                     RandomRules.COLLEAGUE,
                     "POST /v1/proposals branch=" + branch + " title=" + (hasHidden ? MARKER : "plain"));
-one.root().proposalRecords().list().stream().filter(entry -> entry.getBranch().equals(branch)).forEach(entry ->
-sendToBoth(RandomRules.COLLEAGUE, "POST /v1/proposals/" + entry.getId() + "/comments body={\"text\":\"" + (hasHidden ? MARKER : "plain") + "\"}"));
+            one.root().proposalRecords().list().stream()
+                    .filter(entry -> entry.getBranch().equals(branch))
+                    .forEach(entry -> sendToBoth(
+                            RandomRules.COLLEAGUE,
+                            "POST /v1/proposals/" + entry.getId() + "/comments body={\"text\":\""
+                                    + (hasHidden ? MARKER : "plain") + "\"}"));
         }
         for (String caller : List.of(RandomRules.CALLER, RandomRules.COLLEAGUE)) {
             String node = pick(random, writable("main", twins.get(0).nodes("main")));

@@ -1,11 +1,11 @@
 package io.revtree.server;
 
-import io.revtree.proposal.CommentProtos.StoredComment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.proposal.CommentProtos.StoredComment;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.ReconcilerStatus;
@@ -31,7 +31,8 @@ record TwinState(
         Map<CommitId, List<Object>> waiting,
         Map<String, String> reconcilers,
         Map<String, Object> targets,
-        Map<Long, Entry> proposals, List<StoredComment> comments) {
+        Map<Long, Entry> proposals,
+        List<StoredComment> comments) {
 
     static TwinState of(Twin twin) {
         Map<String, String> reconcilers = new TreeMap<>();
@@ -53,7 +54,10 @@ record TwinState(
                 waiting,
                 reconcilers,
                 targets,
-                twin.root().proposalRecords().list().stream().collect(Collectors.toMap(Entry::getId, entry -> entry)), twin.root().proposalRecords().list().stream().flatMap(entry -> twin.root().proposalRecords().comments().on(entry).stream()).toList());
+                twin.root().proposalRecords().list().stream().collect(Collectors.toMap(Entry::getId, entry -> entry)),
+                twin.root().proposalRecords().list().stream()
+                        .flatMap(entry -> twin.root().proposalRecords().comments().on(entry).stream())
+                        .toList());
     }
 
     /** Fails unless the caller may make all changes from this state to a later one. */
@@ -81,7 +85,7 @@ record TwinState(
             }
         });
         assertThat(after.comments).containsAll(comments);
-assertThat(after.proposals.keySet()).containsAll(proposals.keySet());
+        assertThat(after.proposals.keySet()).containsAll(proposals.keySet());
         proposals.forEach(
                 (id, entry) -> checkProposal(entry, Objects.requireNonNull(after.proposals.get(id)), twin, rules));
         if (after.branches.equals(branches)) {
@@ -130,8 +134,10 @@ assertThat(after.proposals.keySet()).containsAll(proposals.keySet());
                             || EstateTree.layers(path, was.get(path)).contains(layer)));
             nodes.addAll(changed(EstateTree.effective(was), EstateTree.effective(now)));
         }
-        if (owner == null && !request.names("rollback") ) {
-            assertThat(nodes).as("the changed nodes of " + branch).allMatch(node -> rules.isApproved(branch, node, approversOf(after, to)));
+        if (owner == null && !request.names("rollback")) {
+            assertThat(nodes)
+                    .as("the changed nodes of " + branch)
+                    .allMatch(node -> rules.isApproved(branch, node, approversOf(after, to)));
         }
         assertThat(twin.root().mergeBase(start.toString(), to.id().toString()).id())
                 .as("the commit that the new head of " + branch + " descends from")
@@ -150,13 +156,20 @@ assertThat(after.proposals.keySet()).containsAll(proposals.keySet());
         return nodes;
     }
 
-/** Returns the approvers of the proposal that a commit lands. */
-private static List<String> approversOf(TwinState after, Commit commit) {
-return after.proposals.values().stream().filter(entry -> entry.getCommit().equals(commit.id().toString())).flatMap(entry -> entry.getApprovalsList().stream()).map(approval -> approval.getApprover()).toList(); }
+    /** Returns the approvers of the proposal that a commit lands. */
+    private static List<String> approversOf(TwinState after, Commit commit) {
+        return after.proposals.values().stream()
+                .filter(entry -> entry.getCommit().equals(commit.id().toString()))
+                .flatMap(entry -> entry.getApprovalsList().stream())
+                .map(approval -> approval.getApprover())
+                .toList();
+    }
 
-private static boolean approvesAPart(Set<String> nodes, String into, RandomRules rules) {
-List<String> guarded = nodes.stream().filter(node -> rules.isProtected(into, node)).toList();
-return guarded.isEmpty() || guarded.stream().anyMatch(rules::mayApprove); }
+    private static boolean approvesAPart(Set<String> nodes, String into, RandomRules rules) {
+        List<String> guarded =
+                nodes.stream().filter(node -> rules.isProtected(into, node)).toList();
+        return guarded.isEmpty() || guarded.stream().anyMatch(rules::mayApprove);
+    }
 
     /** Returns whether the caller has made a proposal, may write all of its change, or may approve it. */
     private boolean hasPartIn(Entry proposal, Twin twin, RandomRules rules) {
@@ -168,7 +181,8 @@ return guarded.isEmpty() || guarded.stream().anyMatch(rules::mayApprove); }
         return proposal.getProposer().equals(RandomRules.CALLER)
                 || nodes.stream().allMatch(node -> rules.mayWrite(into, node))
                 || (nodes.stream().allMatch(rules::mayRead)
-                        && nodes.stream().anyMatch(rules::mayApprove) && approvesAPart(nodes, into, rules));
+                        && nodes.stream().anyMatch(rules::mayApprove)
+                        && approvesAPart(nodes, into, rules));
     }
 
     /** Checks a new approval or comment, and the rejection of another's proposal. */
@@ -179,9 +193,16 @@ return guarded.isEmpty() || guarded.stream().anyMatch(rules::mayApprove); }
                 && !before.getApprovalsList().equals(after.getApprovalsList());
         assertThat(isApproved && isOwn).as("an approval by the proposer").isFalse();
         boolean isDecided = isApproved || (isRejected && !isOwn);
-if (isDecided || !comments.containsAll(twin.root().proposalRecords().comments().on(after))) {
+        if (isDecided
+                || !comments.containsAll(
+                        twin.root().proposalRecords().comments().on(after))) {
             Commit head = branches.get(before.getBranch());
-if (head == null || !branches.containsKey(before.getInto())) { assertThat(isDecided).as("a decision on a proposal without its branches").isFalse(); return; }
+            if (head == null || !branches.containsKey(before.getInto())) {
+                assertThat(isDecided)
+                        .as("a decision on a proposal without its branches")
+                        .isFalse();
+                return;
+            }
             Set<String> nodes = changedNodes(
                     twin,
                     twin.root()
@@ -191,8 +212,10 @@ if (head == null || !branches.containsKey(before.getInto())) { assertThat(isDeci
             // A change that the target has got meanwhile is not the proposal's any more.
             nodes.retainAll(changed(twin.nodes(before.getInto()), twin.nodes(head.id())));
             assertThat(nodes).as("the nodes of a reviewed proposal").allMatch(rules::mayRead);
-            
-assertThat(!isDecided || approvesAPart(nodes, before.getInto(), rules)).as("the right to approve a part of %s", nodes).isTrue();
+
+            assertThat(!isDecided || approvesAPart(nodes, before.getInto(), rules))
+                    .as("the right to approve a part of %s", nodes)
+                    .isTrue();
         }
     }
 

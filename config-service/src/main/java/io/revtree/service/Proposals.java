@@ -61,14 +61,14 @@ public interface Proposals {
     Review approve(long id, ChangeId expect, int changesMax);
 
     /**
- * Adds a comment to an open proposal.
- *
- * @param expect the id of the change that the comment is about; null for the present one
- * @throws io.revtree.UnexpectedChangeException if the proposal would make another change
- */
-Review.Comment comment(long id, String text, @Nullable ChangeId expect);
+     * Adds a comment to an open proposal.
+     *
+     * @param expect the id of the change that the comment is about; null for the present one
+     * @throws io.revtree.UnexpectedChangeException if the proposal would make another change
+     */
+    Review.Comment comment(long id, String text, @Nullable ChangeId expect);
 
-/** Ends a proposal without landing it. */
+    /** Ends a proposal without landing it. */
     Proposal reject(long id, @Nullable String reason);
 
     /**

@@ -1,18 +1,17 @@
 package io.revtree.service;
 
-import io.revtree.service.request.RequestException;
-import java.util.ArrayList;
-import java.nio.charset.StandardCharsets;
-
-import io.revtree.internal.workflow.proposal.ProposalComments;
-import static io.revtree.service.bind.Adapter.OMIT_EMPTY;
 import static io.revtree.service.bind.Adapter.ADDED;
+import static io.revtree.service.bind.Adapter.OMIT_EMPTY;
 
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.internal.workflow.proposal.ProposalComments;
 import io.revtree.service.bind.Bind;
+import io.revtree.service.request.RequestException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,10 @@ public record Review(
         @Nullable String whyNotLand,
         boolean mayReject,
         List<Commit> commits,
-        @Bind(value = ADDED, after = "may_reject") int commitCount, @Bind(OMIT_EMPTY) List<WaitingPaths> waiting, @Bind(OMIT_EMPTY) List<Comment> comments, @Bind(ADDED) boolean mayComment) {
+        @Bind(value = ADDED, after = "may_reject") int commitCount,
+        @Bind(OMIT_EMPTY) List<WaitingPaths> waiting,
+        @Bind(OMIT_EMPTY) List<Comment> comments,
+        @Bind(ADDED) boolean mayComment) {
 
     /** Returns this review with another selection of its changes. */
     public Review showing(FirstChanges some) {
@@ -62,7 +64,11 @@ public record Review(
                 whyNotApprove,
                 whyNotLand,
                 mayReject,
-                commits, commitCount, waiting, comments, mayComment);
+                commits,
+                commitCount,
+                waiting,
+                comments,
+                mayComment);
     }
 
     /**
@@ -79,44 +85,73 @@ public record Review(
             @Bind(name = "change_id") ChangeId change,
             @Nullable String whyVoid) {}
 
-/**
- * Changed protected paths that wait for the same approvals.
- *
- * @param paths the first five; empty for paths that the caller may not read
- * @param count the number of all; 0 for hidden paths
- * @param approvalsMissing the number of further approvers that each path needs; for hidden paths, with the required ones
- * @param approvers up to ten of those who have the right to give these approvals, as the access file names them; empty if they are unknown
- * @param required the required approvers who have not approved
- * @param obstacle the reason for which one of the required approvers cannot approve this proposal; null if none is known
- */
-public record WaitingPaths(List<String> paths, int count, int approvalsMissing, List<String> approvers, List<String> required, @Nullable String obstacle) {
-/** Returns the group as a sentence for people. */
-public String sentence() {
-List<String> needs = new ArrayList<>(required);
-if (approvalsMissing > 0) { needs.add(approvalsMissing + (approvalsMissing == 1 ? " approval" : " approvals") + (approvers.isEmpty() ? "" : " from " + String.join(" or ", approvers))); }
-return (paths.isEmpty() ? "hidden paths" : String.join(", ", paths)) + (count > paths.size() ? " and " + (count - paths.size()) + " more" : "")
-+ (count == 1 ? " waits for " : " wait for ") + String.join(" and ", needs) + (obstacle == null ? "" : " (" + obstacle + ")"); } }
+    /**
+     * Changed protected paths that wait for the same approvals.
+     *
+     * @param paths the first five; empty for paths that the caller may not read
+     * @param count the number of all; 0 for hidden paths
+     * @param approvalsMissing the number of further approvers that each path needs; for hidden paths, with the required ones
+     * @param approvers up to ten of those who have the right to give these approvals, as the access file names them; empty if they are unknown
+     * @param required the required approvers who have not approved
+     * @param obstacle the reason for which one of the required approvers cannot approve this proposal; null if none is known
+     */
+    public record WaitingPaths(
+            List<String> paths,
+            int count,
+            int approvalsMissing,
+            List<String> approvers,
+            List<String> required,
+            @Nullable String obstacle) {
+        /** Returns the group as a sentence for people. */
+        public String sentence() {
+            List<String> needs = new ArrayList<>(required);
+            if (approvalsMissing > 0) {
+                needs.add(approvalsMissing
+                        + (approvalsMissing == 1 ? " approval" : " approvals")
+                        + (approvers.isEmpty() ? "" : " from " + String.join(" or ", approvers)));
+            }
+            return (paths.isEmpty() ? "hidden paths" : String.join(", ", paths))
+                    + (count > paths.size() ? " and " + (count - paths.size()) + " more" : "")
+                    + (count == 1 ? " waits for " : " wait for ")
+                    + String.join(" and ", needs)
+                    + (obstacle == null ? "" : " (" + obstacle + ")");
+        }
+    }
 
-/**
- * A remark on a proposal.
- *
- * @param author who wrote it
- * @param time when it was written
- * @param change the id that the change had then; null if it had none, as with conflicts
- * @param isOutdated whether the proposal has another change by now
- * @param text plain text without markup
- */
-public record Comment(String author, Instant time, @Bind(name = "change_id") @Nullable ChangeId change, boolean isOutdated, String text) {
-/** The greatest length of a text in UTF-8. */
-public static final int BYTES_MAX = ProposalComments.TEXT_BYTES_MAX;
+    /**
+     * A remark on a proposal.
+     *
+     * @param author who wrote it
+     * @param time when it was written
+     * @param change the id that the change had then; null if it had none, as with conflicts
+     * @param isOutdated whether the proposal has another change by now
+     * @param text plain text without markup
+     */
+    public record Comment(
+            String author,
+            Instant time,
+            @Bind(name = "change_id") @Nullable ChangeId change,
+            boolean isOutdated,
+            String text) {
+        /** The greatest length of a text in UTF-8. */
+        public static final int BYTES_MAX = ProposalComments.TEXT_BYTES_MAX;
 
-/** Returns a text, unless no comment can have it. */
-public static String checked(String text) {
-if (text.length() > BYTES_MAX || text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) { throw tooLong();
-} else if (text.isBlank()) { throw RequestException.unfit("the comment is empty; give it a text");
-} else if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) { throw RequestException.unfit("the comment has half of a surrogate pair; cut it between characters"); }
-return text; }
+        /** Returns a text, unless no comment can have it. */
+        public static String checked(String text) {
+            if (text.length() > BYTES_MAX || text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
+                throw tooLong();
+            } else if (text.isBlank()) {
+                throw RequestException.unfit("the comment is empty; give it a text");
+            } else if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+                throw RequestException.unfit("the comment has half of a surrogate pair; cut it between characters");
+            }
+            return text;
+        }
 
-/** Returns the refusal of a text over the limit. */
-public static RequestException tooLong() { return RequestException.unfit("the comment has more than " + BYTES_MAX + " bytes (64 KiB) in UTF-8; shorten it, or split it"); } }
+        /** Returns the refusal of a text over the limit. */
+        public static RequestException tooLong() {
+            return RequestException.unfit(
+                    "the comment has more than " + BYTES_MAX + " bytes (64 KiB) in UTF-8; shorten it, or split it");
+        }
+    }
 }

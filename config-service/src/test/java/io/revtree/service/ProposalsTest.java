@@ -218,9 +218,14 @@ class ProposalsTest {
         network.grants.put("both", List.of(Grant.reading("/**"), approving(FREE), approving(PROTECTED)));
         long id = network.propose(PROTECTED, FREE);
 
-        assertRefused(Reason.FORBIDDEN, "needs at least 2 more approvals", () -> network.as("anna").land(id, null, 0));
+        assertRefused(
+                Reason.FORBIDDEN,
+                "needs at least 2 more approvals",
+                () -> network.as("anna").land(id, null, 0));
         network.approve("both", id);
-        network.approve("both", id); assertNeeds(1, id); assertThat(network.approve("second", id).approvalsMissing()).isZero();
+        network.approve("both", id);
+        assertNeeds(1, id);
+        assertThat(network.approve("second", id).approvalsMissing()).isZero();
     }
 
     private Proposals user(String name, String subject, List<String> groups) {

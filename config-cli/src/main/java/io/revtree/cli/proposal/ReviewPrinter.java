@@ -1,6 +1,5 @@
 package io.revtree.cli.proposal;
 
-import java.util.regex.Pattern;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -25,6 +24,7 @@ import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
 import java.util.Iterator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +35,9 @@ record ReviewPrinter(TreeConnection tree, Output out) {
 
     private static final int CHANGE_DIGITS = 12;
 
-/** The characters that move a terminal's cursor or reorder its text. A tab stays, since a comment may be a diff. */
-private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069&&[^\t]]");
+    /** The characters that move a terminal's cursor or reorder its text. A tab stays, since a comment may be a diff. */
+    private static final Pattern CONTROLS =
+            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069&&[^\t]]");
 
     void print(Review review) {
         printHeading(review);
@@ -45,7 +46,7 @@ private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\
         printChange(review);
         out.line("");
         review.comments().forEach(this::printComment);
-printState(review);
+        printState(review);
     }
 
     private void printHeading(Review review) {
@@ -129,12 +130,17 @@ printState(review);
     }
 
     private void printComment(Review.Comment comment) {
-ChangeId change = comment.change();
-line("comment by " + comment.author() + " " + out.style().moment(comment.time()) + (change == null ? "" : " on change " + change.toString().substring(0, CHANGE_DIGITS)) + (comment.isOutdated() ? " (an earlier change)" : ""));
-comment.text().lines().forEach(text -> out.line("  | " + CONTROLS.matcher(text).replaceAll(" ")));
-out.line(""); }
+        ChangeId change = comment.change();
+        line("comment by " + comment.author() + " " + out.style().moment(comment.time())
+                + (change == null ? "" : " on change " + change.toString().substring(0, CHANGE_DIGITS))
+                + (comment.isOutdated() ? " (an earlier change)" : ""));
+        comment.text()
+                .lines()
+                .forEach(text -> out.line("  | " + CONTROLS.matcher(text).replaceAll(" ")));
+        out.line("");
+    }
 
-private void printState(Review review) {
+    private void printState(Review review) {
         for (Review.Approval approval : review.approvals()) {
             String who = approval.approver() + " " + out.style().moment(approval.time()) + " for change "
                     + approval.change().toString().substring(0, CHANGE_DIGITS);
@@ -144,7 +150,7 @@ private void printState(Review review) {
                             : "void approval by " + who + ": " + approval.whyVoid());
         }
         review.waiting().forEach(paths -> line("not approved: " + paths.sentence()));
-line(ProposalLines.state(review));
+        line(ProposalLines.state(review));
     }
 
     private static String commit(String before, @Nullable CommitId id) {

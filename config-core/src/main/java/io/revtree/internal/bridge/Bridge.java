@@ -1,10 +1,10 @@
 package io.revtree.internal.bridge;
 
-import io.revtree.CommitGuard;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.CommitGuard;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
@@ -233,12 +233,12 @@ public interface Bridge {
     boolean forEachHeir(ConfigDiff diff, Region readable, Consumer<ConfigChange> action);
 
     /** Returns the differences of two whole states as a guard would see them. */
-CommitGuard.Change asChange(ConfigDiff diff);
+    CommitGuard.Change asChange(ConfigDiff diff);
 
-/** Returns all places of a region that {@link CommitGuard.Change#firstEffectiveChange} can find, in a change that the core has made. */
-Collection<ChangedPlace> places(CommitGuard.Change change, Region in);
+    /** Returns all places of a region that {@link CommitGuard.Change#firstEffectiveChange} can find, in a change that the core has made. */
+    Collection<ChangedPlace> places(CommitGuard.Change change, Region in);
 
-/** Returns the refs with the sessions of browsers. */
+    /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);
 
     /** Returns the records for notifications. */

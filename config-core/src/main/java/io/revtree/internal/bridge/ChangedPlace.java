@@ -1,8 +1,9 @@
 package io.revtree.internal.bridge;
 
-import java.util.function.Predicate;
 import io.revtree.ConfigPath;
 import io.revtree.Region;
+import java.util.function.Predicate;
+
 /**
  * A node, or a container without keys, whose own or inherited values change.
  *
@@ -10,5 +11,7 @@ import io.revtree.Region;
  * @param regions tests whether a region has the place
  */
 public record ChangedPlace(ConfigPath path, boolean isOwn, Predicate<Region> regions) {
-public boolean isIn(Region region) { return region == Region.ALL || (region != Region.NONE && regions.test(region)); }
+    public boolean isIn(Region region) {
+        return region == Region.ALL || (region != Region.NONE && regions.test(region));
+    }
 }

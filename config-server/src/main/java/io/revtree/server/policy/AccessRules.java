@@ -1,11 +1,11 @@
 package io.revtree.server.policy;
 
-import io.revtree.service.access.ListedPolicy;
-import io.revtree.service.access.Who;
 import io.revtree.server.Issuer;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
+import io.revtree.service.access.ListedPolicy;
 import io.revtree.service.access.Protection;
+import io.revtree.service.access.Who;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -120,8 +120,12 @@ public final class AccessRules implements ListedPolicy {
         return rules.stream().flatMap(rule -> rule.grant.branches().stream()).collect(Collectors.toUnmodifiableSet());
     }
 
-@Override
-public Map<List<String>, List<Who>> approvers() {
-return rules.stream().filter(rule -> rule.template == null && !rule.grant.approve().isEmpty())
-.collect(Collectors.groupingBy(rule -> rule.grant.approve(), Collectors.flatMapping(rule -> rule.who.stream(), Collectors.toList()))); }
+    @Override
+    public Map<List<String>, List<Who>> approvers() {
+        return rules.stream()
+                .filter(rule -> rule.template == null && !rule.grant.approve().isEmpty())
+                .collect(Collectors.groupingBy(
+                        rule -> rule.grant.approve(),
+                        Collectors.flatMapping(rule -> rule.who.stream(), Collectors.toList())));
+    }
 }

@@ -182,8 +182,8 @@ public final class ReceiversReader {
         return Stream.of(EventKind.values())
                 .filter(kind -> kind.word().equals(text))
                 .findAny()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no kind of event " + text + "; write commit, proposal, comment, rollback, halt or brake"));
+                .orElseThrow(() -> new IllegalArgumentException("there is no kind of event " + text
+                        + "; write commit, proposal, comment, rollback, halt or brake"));
     }
 
     private static URI page(String text) {

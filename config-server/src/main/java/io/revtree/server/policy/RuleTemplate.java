@@ -1,9 +1,9 @@
 package io.revtree.server.policy;
 
-import io.revtree.service.access.Who;
 import io.revtree.ConfigPath;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
+import io.revtree.service.access.Who;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

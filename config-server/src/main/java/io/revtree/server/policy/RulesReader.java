@@ -1,6 +1,5 @@
 package io.revtree.server.policy;
 
-import io.revtree.service.access.Who;
 import io.revtree.ConfigPath;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.Misspelling;
@@ -10,6 +9,7 @@ import io.revtree.server.policy.AccessRules.Rule;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Patterns;
 import io.revtree.service.access.Protection;
+import io.revtree.service.access.Who;
 import io.revtree.service.yaml.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -250,15 +250,15 @@ public final class RulesReader {
     }
 
     private void readProtection(Value value) {
-        Map<String, Value> keys =
-                value.members(PROTECTION, List.of("branch", "paths"), List.of("branch", "paths", "approvals", "required"));
+        Map<String, Value> keys = value.members(
+                PROTECTION, List.of("branch", "paths"), List.of("branch", "paths", "approvals", "required"));
         if (keys == null) {
             return;
         }
         String branch = Value.optional(keys.get("branch"), RulesReader::branch);
         Value named = keys.get("required");
-List<String> required = named == null ? List.of() : required(named);
-Integer approvals = Value.optional(keys.get("approvals"), text -> approvals(text, named == null ? 1 : 0));
+        List<String> required = named == null ? List.of() : required(named);
+        Integer approvals = Value.optional(keys.get("approvals"), text -> approvals(text, named == null ? 1 : 0));
         Value paths = keys.get("paths");
         List<String> guarded = paths == null
                 ? List.of()
@@ -270,20 +270,34 @@ Integer approvals = Value.optional(keys.get("approvals"), text -> approvals(text
                     }
                     return pattern;
                 });
-        if (branch == null || (named != null && required.isEmpty())) { return; }
-try { protects.add(new Protect(value.line(), new Protection(branch, guarded, Objects.requireNonNullElse(approvals, 1), required)));
-} catch (IllegalArgumentException e) { value.refuse(String.valueOf(e.getMessage())); } }
+        if (branch == null || (named != null && required.isEmpty())) {
+            return;
+        }
+        try {
+            protects.add(new Protect(
+                    value.line(), new Protection(branch, guarded, Objects.requireNonNullElse(approvals, 1), required)));
+        } catch (IllegalArgumentException e) {
+            value.refuse(String.valueOf(e.getMessage()));
+        }
+    }
 
-private List<String> required(Value named) {
-List<String> required = new ArrayList<>();
-for (Value entry : named.atLeastOne("name an approver, such as token:ci, or remove it")) {
-Who who = who(entry);
-if (who instanceof Who.Claims) { entry.refuse("a required approver has a name, not claims; write " + Who.FORMS);
-} else if (who != null) { required.add(who.label()); } }
-return required; }
+    private List<String> required(Value named) {
+        List<String> required = new ArrayList<>();
+        for (Value entry : named.atLeastOne("name an approver, such as token:ci, or remove it")) {
+            Who who = who(entry);
+            if (who instanceof Who.Claims) {
+                entry.refuse("a required approver has a name, not claims; write " + Who.FORMS);
+            } else if (who != null) {
+                required.add(who.label());
+            }
+        }
+        return required;
+    }
 
     private static int approvals(String text, int least) {
-        if (!APPROVALS.matcher(text).matches() || Integer.parseInt(text) < least || Integer.parseInt(text) > Protection.APPROVALS_MAX) {
+        if (!APPROVALS.matcher(text).matches()
+                || Integer.parseInt(text) < least
+                || Integer.parseInt(text) > Protection.APPROVALS_MAX) {
             throw new IllegalArgumentException(
                     "approvals is a number from " + least + " to " + Protection.APPROVALS_MAX + ", not " + text);
         }

@@ -1,9 +1,9 @@
 package io.revtree.server.resource;
 
-import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.CommitId;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.Role;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.JsonBody;
@@ -36,7 +36,7 @@ record OperationResource(OperationType type) {
     private Operation<?> request(HttpCall call) {
         Served served = type.served();
         String inBody = type.bodyParameter();
-if (!served.method().equals("GET") && inBody.isEmpty() && !served.ignoresBody()) {
+        if (!served.method().equals("GET") && inBody.isEmpty() && !served.ignoresBody()) {
             JsonBody.refuse(call);
         }
         String inPath = type.pathParameter();
@@ -48,15 +48,18 @@ if (!served.method().equals("GET") && inBody.isEmpty() && !served.ignoresBody())
         call.parameters().refuseOthers();
         return (Operation<?>) RecordType.create(
                 type.request(),
-                member -> member.name().equals(inBody) ? bodyText(call, inBody) : (member.name().equals(inPath) ? segment(call) : call.parameters()).value(member));
+                member -> member.name().equals(inBody)
+                        ? bodyText(call, inBody)
+                        : (member.name().equals(inPath) ? segment(call) : call.parameters()).value(member));
     }
 
     private static String bodyText(HttpCall call, String name) {
-JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
-body.refuseOthers(name);
-return body.required(name).text(); }
+        JsonPart body = JsonBody.read(call, Reply.JSON, Map.of());
+        body.refuseOthers(name);
+        return body.required(name).text();
+    }
 
-/** Returns the parameter in the path, where a plus and an ampersand stand for themselves. */
+    /** Returns the parameter in the path, where a plus and an ampersand stand for themselves. */
     private Parameters segment(HttpCall call) {
         String value = call.path().substring(type.served().path().indexOf('{')).split("/", 2)[0];
         return Parameters.parse(

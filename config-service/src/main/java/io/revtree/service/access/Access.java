@@ -1,24 +1,24 @@
 package io.revtree.service.access;
 
-import java.util.List;
-import io.revtree.store.StoreException;
 import io.revtree.ConfigException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.revtree.ConfigRoot;
+import io.revtree.store.StoreException;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The source of permits for the callers of one tree. Thread-safe. */
 public final class Access {
 
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
 
-private final ConfigRoot root;
+    private final ConfigRoot root;
     private final @Nullable Supplier<AccessPolicy> policies;
     private final Callers current;
     private volatile @Nullable BoundPolicy bound;
-private volatile boolean isServed;
+    private volatile boolean isServed;
 
     /** The callers who can log in. */
     @FunctionalInterface
@@ -54,25 +54,34 @@ private volatile boolean isServed;
     }
 
     /**
- * Makes this the source of a server. For the present policy and each later one, it logs the warnings, and records in the store whether
- * approvers are required: a server of release 0.4 keeps an older access file, and would land proposals without them.
- */
-public Access served() {
-BoundPolicy policy = bound;
-isServed = true;
-if (policy != null) { introduce(policy); }
-return this; }
+     * Makes this the source of a server. For the present policy and each later one, it logs the warnings, and records in the store whether
+     * approvers are required: a server of release 0.4 keeps an older access file, and would land proposals without them.
+     */
+    public Access served() {
+        BoundPolicy policy = bound;
+        isServed = true;
+        if (policy != null) {
+            introduce(policy);
+        }
+        return this;
+    }
 
-private void introduce(BoundPolicy policy) {
-try {
-root.proposalRecords().markRequiredApprovers(!policy.required.isEmpty());
-} catch (ConfigException | StoreException e) { LOG.warn("the store does not record yet whether approvers are required: {}", e.getMessage()); }
-new RequiredApprovers(this, policy).warnings().forEach(LOG::warn); }
+    private void introduce(BoundPolicy policy) {
+        try {
+            root.proposalRecords().markRequiredApprovers(!policy.required.isEmpty());
+        } catch (ConfigException | StoreException e) {
+            LOG.warn("the store does not record yet whether approvers are required: {}", e.getMessage());
+        }
+        new RequiredApprovers(this, policy).warnings().forEach(LOG::warn);
+    }
 
-/** Returns a sentence for each required approver who seems unable to approve. */
-public List<String> warnings() { BoundPolicy policy = policy(); return policy == null ? List.of() : new RequiredApprovers(this, policy).warnings(); }
+    /** Returns a sentence for each required approver who seems unable to approve. */
+    public List<String> warnings() {
+        BoundPolicy policy = policy();
+        return policy == null ? List.of() : new RequiredApprovers(this, policy).warnings();
+    }
 
-private @Nullable BoundPolicy policy() {
+    private @Nullable BoundPolicy policy() {
         if (policies == null) {
             return null;
         }
@@ -81,7 +90,9 @@ private @Nullable BoundPolicy policy() {
         if (known == null || known.policy != policy) {
             known = new BoundPolicy(policy, new Patterns(root));
             bound = known;
-if (isServed) { introduce(known); }
+            if (isServed) {
+                introduce(known);
+            }
         }
         return known;
     }

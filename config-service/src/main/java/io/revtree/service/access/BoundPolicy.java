@@ -1,7 +1,5 @@
 package io.revtree.service.access;
 
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import io.revtree.ConfigException;
 import io.revtree.Region;
 import java.util.HashSet;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One version of a policy, with the rights that were compiled from it so far. Thread-safe. */
 final class BoundPolicy {
@@ -23,15 +23,15 @@ final class BoundPolicy {
     private final Set<String> namedBranches;
     private final Set<String> branchPatterns;
     final List<Bound> protections;
-final Set<Who> required;
+    final Set<Who> required;
     private final Map<List<Grant>, Rights> byGrants = new ConcurrentHashMap<>();
     private final Map<String, Granted> byCaller = new ConcurrentHashMap<>();
     private final Map<String, List<Permit.Protected>> byBranch = new ConcurrentHashMap<>();
 
     /** Compiled at the first review that names approvers; a race compiles them twice. */
-private volatile @Nullable List<Permit.Approving> approvers;
+    private volatile @Nullable List<Permit.Approving> approvers;
 
-record Bound(Protection protection, Permit.Protected compiled) {}
+    record Bound(Protection protection, Permit.Protected compiled) {}
 
     /** The grants of one caller, with all rights but {@code drive} compiled. */
     record Granted(List<Grant> grants, Rights rights) {}
@@ -40,8 +40,19 @@ record Bound(Protection protection, Permit.Protected compiled) {}
         this.policy = policy;
         this.patterns = patterns;
         this.protections = policy.protections().stream()
-                .map(each -> new Bound(each, new Permit.Protected(compiled(() -> patterns.region(each.paths())), each.approvals(), each.required().stream().map(Who::parse).distinct().toList()))).toList();
-this.required = protections.stream().flatMap(each -> each.compiled.required().stream()).collect(Collectors.toSet());
+                .map(each -> new Bound(
+                        each,
+                        new Permit.Protected(
+                                compiled(() -> patterns.region(each.paths())),
+                                each.approvals(),
+                                each.required().stream()
+                                        .map(Who::parse)
+                                        .distinct()
+                                        .toList())))
+                .toList();
+        this.required = protections.stream()
+                .flatMap(each -> each.compiled.required().stream())
+                .collect(Collectors.toSet());
         this.branchPatterns = Set.copyOf(policy.branchPatterns());
         this.namedBranches = new HashSet<>(policy.namedBranches());
         protections.forEach(each -> namedBranches.add(each.protection.branch()));
@@ -86,13 +97,20 @@ this.required = protections.stream().flatMap(each -> each.compiled.required().st
     }
 
     List<Permit.Approving> approvers() {
-List<Permit.Approving> known = approvers;
-if (known == null) {
-known = policy instanceof ListedPolicy listed ? listed.approvers().entrySet().stream().map(each -> new Permit.Approving(compiled(() -> patterns.region(each.getKey())), each.getValue())).toList() : List.of();
-approvers = known; }
-return known; }
+        List<Permit.Approving> known = approvers;
+        if (known == null) {
+            known = policy instanceof ListedPolicy listed
+                    ? listed.approvers().entrySet().stream()
+                            .map(each -> new Permit.Approving(
+                                    compiled(() -> patterns.region(each.getKey())), each.getValue()))
+                            .toList()
+                    : List.of();
+            approvers = known;
+        }
+        return known;
+    }
 
-boolean matches(String branch) {
+    boolean matches(String branch) {
         return branchPatterns.stream()
                 .anyMatch(pattern -> !pattern.replace("*", "").isEmpty() && BranchNames.matches(pattern, branch));
     }

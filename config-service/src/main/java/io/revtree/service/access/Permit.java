@@ -1,6 +1,5 @@
 package io.revtree.service.access;
 
-import java.util.Set;
 import io.revtree.CommitId;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
@@ -12,6 +11,7 @@ import io.revtree.service.access.Identity.Ceiling;
 import io.revtree.service.request.RequestException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The rights of one caller at one moment: those of the policy, cut down to the caller's role. Immutable. */
@@ -36,8 +36,8 @@ public final class Permit {
      */
     public record Protected(Region region, int approvals, List<Who> required) {}
 
-/** Nodes, and callers whom rules let approve them. */
-public record Approving(Region region, List<Who> callers) {}
+    /** Nodes, and callers whom rules let approve them. */
+    public record Approving(Region region, List<Who> callers) {}
 
     Permit(Access access, @Nullable BoundPolicy policy, Identity caller, Audit audit) {
         this.access = access;
@@ -148,12 +148,16 @@ public record Approving(Region region, List<Who> callers) {}
     }
 
     /** Returns the approvers that the protections of any branch require. */
-public Set<Who> required() { return policy == null ? Set.of() : policy.required; }
+    public Set<Who> required() {
+        return policy == null ? Set.of() : policy.required;
+    }
 
-/** Returns the holders of the right to approve, if the policy {@linkplain ListedPolicy lists} them. */
-public List<Approving> approvers() { return policy == null ? List.of() : policy.approvers(); }
+    /** Returns the holders of the right to approve, if the policy {@linkplain ListedPolicy lists} them. */
+    public List<Approving> approvers() {
+        return policy == null ? List.of() : policy.approvers();
+    }
 
-/** Returns whether a rule or a protection names a branch without a wildcard. */
+    /** Returns whether a rule or a protection names a branch without a wildcard. */
     public boolean isNamed(String branch) {
         return policy != null && policy.names(branch);
     }

@@ -24,19 +24,23 @@ public record Protection(String branch, List<String> paths, int approvals, List<
                     "approvals is a number from 1 to " + APPROVALS_MAX + ", not " + approvals);
         }
         if (approvals + required.stream().map(Who::parse).distinct().count() > APPROVALS_MAX) {
-throw new IllegalArgumentException("a proposal holds at most " + APPROVALS_MAX + " approvals, with the required ones; ask for fewer"); }
-required = List.copyOf(required);
-paths = List.copyOf(paths);
+            throw new IllegalArgumentException(
+                    "a proposal holds at most " + APPROVALS_MAX + " approvals, with the required ones; ask for fewer");
+        }
+        required = List.copyOf(required);
+        paths = List.copyOf(paths);
     }
 
-/**
- * Creates a protection without required approvers.
- *
- * @param branch the name of the branch; a {@code *} stands for any text
- * @param paths patterns, as in a {@link Grant}
- * @param approvals the number of approvers that a change of each of these nodes needs
- */
-public Protection(String branch, List<String> paths, int approvals) { this(branch, paths, approvals, List.of()); }
+    /**
+     * Creates a protection without required approvers.
+     *
+     * @param branch the name of the branch; a {@code *} stands for any text
+     * @param paths patterns, as in a {@link Grant}
+     * @param approvals the number of approvers that a change of each of these nodes needs
+     */
+    public Protection(String branch, List<String> paths, int approvals) {
+        this(branch, paths, approvals, List.of());
+    }
 
     /**
      * Returns whether this holds on a branch.

@@ -18,11 +18,13 @@ public sealed interface Who {
     /** Returns whether a caller is one of them. */
     boolean matches(Identity caller);
 
-/** Returns the entry as a review shows it: without the members of a group, and without claims. */
-String label();
+    /** Returns the entry as a review shows it: without the members of a group, and without claims. */
+    String label();
 
-/** Returns the name of the caller; null if the entry can stand for several. */
-default @Nullable String author() { return null; }
+    /** Returns the name of the caller; null if the entry can stand for several. */
+    default @Nullable String author() {
+        return null;
+    }
 
     /**
      * Parses an entry that is a text.
@@ -82,11 +84,15 @@ default @Nullable String author() { return null; }
             return caller.issuer() == null && name.equals(caller.name());
         }
 
-@Override
-public String label() { return "token:" + name; }
+        @Override
+        public String label() {
+            return "token:" + name;
+        }
 
-@Override
-public String author() { return name; }
+        @Override
+        public String author() {
+            return name;
+        }
     }
 
     /** The members of a group at an issuer. */
@@ -97,8 +103,10 @@ public String author() { return name; }
             return issuer.equals(caller.issuer()) && caller.groups().contains(name);
         }
 
-@Override
-public String label() { return "group:" + issuer + "/" + name; }
+        @Override
+        public String label() {
+            return "group:" + issuer + "/" + name;
+        }
     }
 
     /** One user of an issuer, by the value of the issuer's name claim. */
@@ -114,8 +122,10 @@ public String label() { return "group:" + issuer + "/" + name; }
             return issuer.equals(caller.issuer()) && author().equals(caller.name());
         }
 
-@Override
-public String label() { return "user:" + issuer + "/" + name; }
+        @Override
+        public String label() {
+            return "user:" + issuer + "/" + name;
+        }
     }
 
     /** The callers of an issuer who have all of some claims. A claim that is a list must include the value. */
@@ -130,7 +140,9 @@ public String label() { return "user:" + issuer + "/" + name; }
                                     .contains(claim.getValue()));
         }
 
-@Override
-public String label() { return "certain callers of " + issuer; }
+        @Override
+        public String label() {
+            return "certain callers of " + issuer;
+        }
     }
 }

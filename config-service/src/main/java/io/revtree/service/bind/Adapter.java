@@ -5,8 +5,8 @@ public enum Adapter {
 
     /** The parameter must be given, and must not be empty. For a list, the operation checks that itself. */
     REQUIRED,
-/** The parameter is a text that is too long or too private for a URL. HTTP has it as the only member of a JSON body. */
-IN_BODY,
+    /** The parameter is a text that is too long or too private for a URL. HTTP has it as the only member of a JSON body. */
+    IN_BODY,
     /** The parameter is the size of a page: 1 to 1,000, by default 100. */
     PAGE_LIMIT,
     /** The parameter is the number of changes to show, or {@code all}. It is 1,000 by default, and always in gRPC. */

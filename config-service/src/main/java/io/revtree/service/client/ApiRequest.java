@@ -44,8 +44,12 @@ final class ApiRequest {
         String route = inPath == null ? path : path.replace("{" + type.pathParameter() + "}", inPath.get(0));
         ApiRequest request = new ApiRequest(type.served().method(), route);
         List<String> inBody = parameters.remove(type.bodyParameter());
-if (inBody != null) { JsonObject json = new JsonObject(); json.addProperty(type.bodyParameter(), inBody.get(0)); request.body(json.toString()); }
-parameters.forEach(request::withEach);
+        if (inBody != null) {
+            JsonObject json = new JsonObject();
+            json.addProperty(type.bodyParameter(), inBody.get(0));
+            request.body(json.toString());
+        }
+        parameters.forEach(request::withEach);
         return request;
     }
 

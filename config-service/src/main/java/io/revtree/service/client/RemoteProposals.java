@@ -1,6 +1,5 @@
 package io.revtree.service.client;
 
-import io.revtree.service.operation.ProposalOperations.CommentOnProposal;
 import io.revtree.ChangeId;
 import io.revtree.ConfigException;
 import io.revtree.FaultKind;
@@ -9,6 +8,7 @@ import io.revtree.service.Proposal;
 import io.revtree.service.Proposals;
 import io.revtree.service.Review;
 import io.revtree.service.operation.ProposalOperations.ApproveProposal;
+import io.revtree.service.operation.ProposalOperations.CommentOnProposal;
 import io.revtree.service.operation.ProposalOperations.GetProposal;
 import io.revtree.service.operation.ProposalOperations.LandProposal;
 import io.revtree.service.operation.ProposalOperations.ListProposals;
@@ -58,9 +58,11 @@ record RemoteProposals(Connection connection) implements Proposals {
     }
 
     @Override
-public Review.Comment comment(long id, String text, @Nullable ChangeId expect) { return connection.call(new CommentOnProposal(id, expect, Review.Comment.checked(text))); }
+    public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
+        return connection.call(new CommentOnProposal(id, expect, Review.Comment.checked(text)));
+    }
 
-@Override
+    @Override
     public Proposal reject(long id, @Nullable String reason) {
         return connection.call(new RejectProposal(id, reason));
     }

@@ -65,7 +65,7 @@ final class EventCursor {
             case ROLLBACK -> new RollbackEvents(root, records, receiver.pathsOf(kind));
             case PROPOSAL -> new ProposalEvents(root, records, receiver.pathsOf(kind));
             case COMMENT -> new CommentEvents(root, records, receiver.pathsOf(kind));
-case COMMIT -> new CommitEvents(root, records, receiver.pathsOf(kind));
+            case COMMIT -> new CommitEvents(root, records, receiver.pathsOf(kind));
         };
         load();
     }

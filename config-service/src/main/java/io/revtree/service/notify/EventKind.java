@@ -7,7 +7,8 @@ public enum EventKind {
     HALT,
     BRAKE,
     ROLLBACK,
-    PROPOSAL, COMMENT,
+    PROPOSAL,
+    COMMENT,
     COMMIT;
 
     /** Returns the word for this kind in files, events and refs. */

@@ -84,11 +84,17 @@ record ProposalEvents(ConfigRoot root, EventRecords records, Region paths) imple
     }
 
     private @Nullable Notification event(Entry entry, String verb, Instant time) {
-        return about(root, paths, entry, new Notification("proposal." + verb, time, "Proposal " + id(entry) + " " + verb, "/proposals/" + id(entry))); }
+        return about(
+                root,
+                paths,
+                entry,
+                new Notification(
+                        "proposal." + verb, time, "Proposal " + id(entry) + " " + verb, "/proposals/" + id(entry)));
+    }
 
-/** Adds the facts of a proposal to an event; returns null if its change misses the paths. */
-static @Nullable Notification about(ConfigRoot root, Region paths, Entry entry, Notification event) {
-event.with("proposal", entry.getId())
+    /** Adds the facts of a proposal to an event; returns null if its change misses the paths. */
+    static @Nullable Notification about(ConfigRoot root, Region paths, Entry entry, Notification event) {
+        event.with("proposal", entry.getId())
                 .with("branch", entry.getInto())
                 .with("author", entry.getProposer())
                 .with("title", entry.getTitle());

@@ -1,8 +1,8 @@
 package io.revtree.service.operation;
 
-import io.revtree.service.bind.RecordType;
-import io.revtree.service.bind.Member;
 import io.revtree.service.bind.Adapter;
+import io.revtree.service.bind.Member;
+import io.revtree.service.bind.RecordType;
 import java.lang.reflect.ParameterizedType;
 import java.util.Comparator;
 import java.util.List;
@@ -48,6 +48,12 @@ public record OperationType(Class<?> request) {
         return path.contains("{") ? path.substring(path.indexOf('{') + 1, path.indexOf('}')) : "";
     }
 
-/** Returns the name of the parameter in the body; empty if there is none. */
-public String bodyParameter() { return RecordType.of(request).members().stream().filter(member -> member.has(Adapter.IN_BODY)).map(Member::name).findAny().orElse(""); }
+    /** Returns the name of the parameter in the body; empty if there is none. */
+    public String bodyParameter() {
+        return RecordType.of(request).members().stream()
+                .filter(member -> member.has(Adapter.IN_BODY))
+                .map(Member::name)
+                .findAny()
+                .orElse("");
+    }
 }

@@ -1,10 +1,10 @@
 package io.revtree.service.operation;
 
-import static io.revtree.service.bind.Adapter.IN_BODY;
 import static io.revtree.service.access.Identity.Ceiling.READ;
 import static io.revtree.service.access.Identity.Ceiling.WRITE;
 import static io.revtree.service.bind.Adapter.CHANGE_LIMIT;
 import static io.revtree.service.bind.Adapter.INLINE;
+import static io.revtree.service.bind.Adapter.IN_BODY;
 import static io.revtree.service.bind.Adapter.NO_PROTO;
 import static io.revtree.service.bind.Adapter.REQUIRED;
 
@@ -144,17 +144,23 @@ public interface ProposalOperations {
     }
 
     /**
- * Adds a comment to an open proposal. The caller must be allowed to read its whole change.
- *
- * @param expect the {@code change_id} that the comment is about. For another change, the answer is 409
- * @param text plain text of up to 64 KiB in UTF-8
- */
-@Served(rpc = "CommentOnProposal", method = "POST", path = "/v1/proposals/{id}/comments", role = WRITE)
-record CommentOnProposal(@Bind(REQUIRED) long id, @Nullable ChangeId expect, @Bind({REQUIRED, IN_BODY}) String text) implements Operation<Review.Comment> {
-@Override
-public Review.Comment run(Context call) { return call.tree().proposals().comment(id, text, expect); } }
+     * Adds a comment to an open proposal. The caller must be allowed to read its whole change.
+     *
+     * @param expect the {@code change_id} that the comment is about. For another change, the answer is 409
+     * @param text plain text of up to 64 KiB in UTF-8
+     */
+    @Served(rpc = "CommentOnProposal", method = "POST", path = "/v1/proposals/{id}/comments", role = WRITE)
+    record CommentOnProposal(
+            @Bind(REQUIRED) long id,
+            @Nullable ChangeId expect,
+            @Bind({REQUIRED, IN_BODY}) String text) implements Operation<Review.Comment> {
+        @Override
+        public Review.Comment run(Context call) {
+            return call.tree().proposals().comment(id, text, expect);
+        }
+    }
 
-/**
+    /**
      * Ends a proposal without landing it. Its proposer, an approver or an admin may do so.
      *
      * @param reason why it shall not land

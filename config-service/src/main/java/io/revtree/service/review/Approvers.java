@@ -1,24 +1,24 @@
 package io.revtree.service.review;
 
-import io.revtree.service.Review;
-import java.util.HashSet;
-import java.util.Collection;
-import io.revtree.proposal.ProposalRecords;
-import java.util.Optional;
-import io.revtree.internal.bridge.ChangedPlace;
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.ChangeId;
 import io.revtree.CommitGuard.Change;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.ChangedPlace;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Login;
+import io.revtree.proposal.ProposalRecords;
+import io.revtree.service.Review;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -28,18 +28,18 @@ final class Approvers {
 
     private static final String NO_CHANGE = "0".repeat(64);
 
-private final Permit caller;
+    private final Permit caller;
     private final Entry entry;
     private final Change change;
     private final @Nullable ChangeId id;
     private final @Nullable Set<String> authors;
     private final List<Permit.Protected> touched;
 
-// Each of these walks the change, and a review needs it several times.
-private final Map<Approval, Optional<String>> verdicts = new HashMap<>();
-private @Nullable Collection<ChangedPlace> judged;
-private @Nullable ApprovalTally tally;
-private @Nullable List<Review.WaitingPaths> waiting;
+    // Each of these walks the change, and a review needs it several times.
+    private final Map<Approval, Optional<String>> verdicts = new HashMap<>();
+    private @Nullable Collection<ChangedPlace> judged;
+    private @Nullable ApprovalTally tally;
+    private @Nullable List<Review.WaitingPaths> waiting;
 
     /**
      * @param caller a permit of the policy in force
@@ -94,20 +94,33 @@ private @Nullable List<Review.WaitingPaths> waiting;
             return name + " may not read all protected nodes that inherit the change, as an approver must";
         }
         Region own = approver.approvable();
-boolean mayApprove = own == Region.ALL || (own != Region.NONE && (judged().isEmpty() || judged().stream().anyMatch(place -> place.isIn(own))));
+        boolean mayApprove = own == Region.ALL
+                || (own != Region.NONE
+                        && (judged().isEmpty() || judged().stream().anyMatch(place -> place.isIn(own))));
         return mayApprove ? null : name + " lacks the right to approve the changed paths";
     }
 
-/** Returns the places that approvals are for: the protected ones, or all if none is protected. */
-private Collection<ChangedPlace> judged() {
-if (judged == null) { judged = Bridge.CORE.places(change, touched.stream().map(Permit.Protected::region).reduce(Region::union).orElse(Region.ALL)); }
-return judged; }
+    /** Returns the places that approvals are for: the protected ones, or all if none is protected. */
+    private Collection<ChangedPlace> judged() {
+        if (judged == null) {
+            judged = Bridge.CORE.places(
+                    change,
+                    touched.stream()
+                            .map(Permit.Protected::region)
+                            .reduce(Region::union)
+                            .orElse(Region.ALL));
+        }
+        return judged;
+    }
 
     /** Returns the reason for which an approval does not count now; null if it counts. */
     @Nullable
-    String whyVoid(Approval approval) { return verdicts.computeIfAbsent(approval, each -> Optional.ofNullable(judge(each))).orElse(null); }
+    String whyVoid(Approval approval) {
+        return verdicts.computeIfAbsent(approval, each -> Optional.ofNullable(judge(each)))
+                .orElse(null);
+    }
 
-private @Nullable String judge(Approval approval) {
+    private @Nullable String judge(Approval approval) {
         if (!ChangeId.parse(ProposalRecords.changeOf(approval)).equals(id)) {
             return "the change is not the one that " + approval.getApprover() + " has approved";
         }
@@ -122,20 +135,36 @@ private @Nullable String judge(Approval approval) {
                 .toList();
     }
 
-/** Returns the greatest number of approvals that one path lacks. */
-int missing() { return tally().missing(); }
+    /** Returns the greatest number of approvals that one path lacks. */
+    int missing() {
+        return tally().missing();
+    }
 
-/** Returns the paths that lack approvals, as the caller may know them. */
-List<Review.WaitingPaths> waiting() { if (waiting == null) { boolean readsChange = change.firstChange(Region.ALL, caller.readable()) == null;
-// The author of a hidden commit is hidden too.
-Set<String> known = new HashSet<>(readsChange && authors != null ? authors : Set.of());
-known.add(entry.getProposer());
-waiting = tally().waiting(readsChange, who -> known.contains(who.author())); }
-return waiting; }
+    /** Returns the paths that lack approvals, as the caller may know them. */
+    List<Review.WaitingPaths> waiting() {
+        if (waiting == null) {
+            boolean readsChange = change.firstChange(Region.ALL, caller.readable()) == null;
+            // The author of a hidden commit is hidden too.
+            Set<String> known = new HashSet<>(readsChange && authors != null ? authors : Set.of());
+            known.add(entry.getProposer());
+            waiting = tally().waiting(readsChange, who -> known.contains(who.author()));
+        }
+        return waiting;
+    }
 
-private ApprovalTally tally() {
-if (tally == null) { tally = new ApprovalTally(caller, change, touched, counting().stream().map(this::permitOf).filter(Objects::nonNull).toList()); }
-return tally; }
+    private ApprovalTally tally() {
+        if (tally == null) {
+            tally = new ApprovalTally(
+                    caller,
+                    change,
+                    touched,
+                    counting().stream()
+                            .map(this::permitOf)
+                            .filter(Objects::nonNull)
+                            .toList());
+        }
+        return tally;
+    }
 
     private @Nullable Permit permitOf(Approval approval) {
         Login login = approval.getLogin();
@@ -164,8 +193,9 @@ return tally; }
     }
 
     /** Returns the record of the caller's approval. Release 0.4 finds a partial one void, whatever its access file grants. */
-    Approval approval(ChangeId approved) { Identity approver = caller.caller();
-boolean isWhole = judged().stream().allMatch(place -> place.isIn(caller.approvable()));
+    Approval approval(ChangeId approved) {
+        Identity approver = caller.caller();
+        boolean isWhole = judged().stream().allMatch(place -> place.isIn(caller.approvable()));
         Login.Builder login = Login.newBuilder()
                 .setRole(approver.ceiling().name())
                 .setIssuer(Objects.requireNonNullElse(approver.issuer(), ""))
@@ -176,7 +206,8 @@ boolean isWhole = judged().stream().allMatch(place -> place.isIn(caller.approvab
                         name, Login.Values.newBuilder().addAllValues(values).build()));
         return Approval.newBuilder()
                 .setApprover(approver.name())
-                .setChange(isWhole ? approved.toString() : NO_CHANGE).setPartialChange(isWhole ? "" : approved.toString())
+                .setChange(isWhole ? approved.toString() : NO_CHANGE)
+                .setPartialChange(isWhole ? "" : approved.toString())
                 .setLogin(login)
                 .build();
     }

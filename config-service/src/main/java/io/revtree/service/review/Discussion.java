@@ -1,23 +1,24 @@
 package io.revtree.service.review;
 
-import io.revtree.service.request.RequestException;
-import io.revtree.SchemaMismatchException;
-import io.revtree.Region;
-import java.util.HashMap;
-import java.util.Set;
-import io.revtree.internal.bridge.Bridge;
-import io.revtree.RevisionNotFoundException;
-import java.util.List;
-import io.revtree.ConfigRoot;
-import io.revtree.internal.bridge.ChangedPlace;
-import java.util.Map;
-import io.revtree.ConfigPath;
 import io.revtree.ChangeId;
-import java.util.stream.Collectors;
-import io.revtree.service.access.Identity;
+import io.revtree.CommitGuard.Change;
+import io.revtree.ConfigPath;
+import io.revtree.ConfigRoot;
+import io.revtree.Region;
+import io.revtree.RevisionNotFoundException;
+import io.revtree.SchemaMismatchException;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.ChangedPlace;
 import io.revtree.proposal.CommentProtos.StoredComment;
 import io.revtree.service.Review.Comment;
-import io.revtree.CommitGuard.Change;
+import io.revtree.service.access.Identity;
+import io.revtree.service.request.RequestException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * The comments on a proposal, for one caller. A comment can quote any part of the change that its author saw, so its reader must be allowed
  * to read both that change and the present one, with their heirs. Immutable.
@@ -26,43 +27,81 @@ import io.revtree.CommitGuard.Change;
  * @param changeId its id; empty if it has none
  */
 record Discussion(ConfigRoot root, ProposalView view, Change change, String changeId) {
-/** Returns the comments that the caller may read. */
-List<Comment> comments() {
-if (!mayRead()) { return List.of(); }
-Map<String, Boolean> readable = new HashMap<>();
-return root.proposalRecords().comments().on(view.entry()).stream()
-.filter(each -> view.permit().readsAll() || (!changeId.isEmpty() && changeId.equals(each.getChange()))
-|| readable.computeIfAbsent(each.getBase() + each.getHead(), unused -> readsChangeOf(each)))
-.map(this::shown).toList(); }
+    /** Returns the comments that the caller may read. */
+    List<Comment> comments() {
+        if (!mayRead()) {
+            return List.of();
+        }
+        Map<String, Boolean> readable = new HashMap<>();
+        return root.proposalRecords().comments().on(view.entry()).stream()
+                .filter(each -> view.permit().readsAll()
+                        || (!changeId.isEmpty() && changeId.equals(each.getChange()))
+                        || readable.computeIfAbsent(each.getBase() + each.getHead(), unused -> readsChangeOf(each)))
+                .map(this::shown)
+                .toList();
+    }
 
-private boolean mayRead() { return view.permit().readsAll() || (view.isAllReadable() && reads(change)); }
+    private boolean mayRead() {
+        return view.permit().readsAll() || (view.isAllReadable() && reads(change));
+    }
 
-private boolean reads(Change some) { return some.firstEffectiveChange(Region.ALL, view.permit().readable()) == null; }
+    private boolean reads(Change some) {
+        return some.firstEffectiveChange(Region.ALL, view.permit().readable()) == null;
+    }
 
-private boolean readsChangeOf(StoredComment comment) {
-try { return !comment.getBase().isEmpty() && reads(Bridge.CORE.asChange(root.diff(comment.getBase(), comment.getHead())));
-} catch (RevisionNotFoundException | SchemaMismatchException e) { return false; // the commits are gone, so the change could have been anywhere
-} }
+    private boolean readsChangeOf(StoredComment comment) {
+        try {
+            return !comment.getBase().isEmpty()
+                    && reads(Bridge.CORE.asChange(root.diff(comment.getBase(), comment.getHead())));
+        } catch (RevisionNotFoundException | SchemaMismatchException e) {
+            return false; // the commits are gone, so the change could have been anywhere
+        }
+    }
 
-/** Refuses a caller who may not comment. */
-void checkWriter() {
-Identity caller = view.permit().caller();
-if (caller.ceiling() == Identity.Ceiling.READ) { throw RequestException.forbidden(caller.name() + " has the role read, and commenting needs the role write");
-} else if (!mayRead()) { throw view.permit().refusal("read all nodes that proposal " + view.entry().getId() + " changes, as the author of a comment must"); } }
+    /** Refuses a caller who may not comment. */
+    void checkWriter() {
+        Identity caller = view.permit().caller();
+        if (caller.ceiling() == Identity.Ceiling.READ) {
+            throw RequestException.forbidden(caller.name() + " has the role read, and commenting needs the role write");
+        } else if (!mayRead()) {
+            throw view.permit()
+                    .refusal("read all nodes that proposal " + view.entry().getId()
+                            + " changes, as the author of a comment must");
+        }
+    }
 
-/** Adds the comment of a caller who has passed {@link #checkWriter}. */
-Comment add(String text) {
-StoredComment comment = StoredComment.newBuilder().setAuthor(view.permit().caller().name()).setText(text).setChange(changeId)
-.setHead(ProposalView.text(view.head())).setBase(isWithinBranch() ? ProposalView.text(view.base()) : "").build();
-return shown(root.proposalRecords().comments().add(view.entry(), comment)); }
+    /** Adds the comment of a caller who has passed {@link #checkWriter}. */
+    Comment add(String text) {
+        StoredComment comment = StoredComment.newBuilder()
+                .setAuthor(view.permit().caller().name())
+                .setText(text)
+                .setChange(changeId)
+                .setHead(ProposalView.text(view.head()))
+                .setBase(isWithinBranch() ? ProposalView.text(view.base()) : "")
+                .build();
+        return shown(root.proposalRecords().comments().add(view.entry(), comment));
+    }
 
-/** The merge can reach further than the branch, such as to heirs that the target has gained since. */
-private boolean isWithinBranch() { return paths(view.change(root)).containsAll(paths(change)); }
+    /** The merge can reach further than the branch, such as to heirs that the target has gained since. */
+    private boolean isWithinBranch() {
+        return paths(view.change(root)).containsAll(paths(change));
+    }
 
-private static Set<ConfigPath> paths(Change some) { return Bridge.CORE.places(some, Region.ALL).stream().map(ChangedPlace::path).collect(Collectors.toSet()); }
+    private static Set<ConfigPath> paths(Change some) {
+        return Bridge.CORE.places(some, Region.ALL).stream()
+                .map(ChangedPlace::path)
+                .collect(Collectors.toSet());
+    }
 
-private Comment shown(StoredComment stored) {
-String about = stored.getChange();
-boolean isCurrent = changeId.isEmpty() ? stored.getHead().equals(ProposalView.text(view.head())) : about.equals(changeId);
-return new Comment(stored.getAuthor(), ProposalView.instant(stored.getTime()), about.isEmpty() ? null : ChangeId.parse(about), !isCurrent, stored.getText()); }
+    private Comment shown(StoredComment stored) {
+        String about = stored.getChange();
+        boolean isCurrent =
+                changeId.isEmpty() ? stored.getHead().equals(ProposalView.text(view.head())) : about.equals(changeId);
+        return new Comment(
+                stored.getAuthor(),
+                ProposalView.instant(stored.getTime()),
+                about.isEmpty() ? null : ChangeId.parse(about),
+                !isCurrent,
+                stored.getText());
+    }
 }

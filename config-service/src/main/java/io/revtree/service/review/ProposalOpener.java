@@ -208,7 +208,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
 
     private Entry.Builder entry(String into, @Nullable Deadline deadline) {
         checkFormat(root);
-markRequiredApprovers(root, permit);
+        markRequiredApprovers(root, permit);
         if (root.proposalRecords().targetOf(into) != null) {
             throw RequestException.unfit("branch '" + into + "' belongs to a proposal; commit to it without proposing");
         }
@@ -223,9 +223,13 @@ markRequiredApprovers(root, permit);
     }
 
     /** A server makes the mark when it reads its policy, but the store may have been away then, or another server has removed it. */
-static void markRequiredApprovers(ConfigRoot root, Permit permit) { if (!permit.required().isEmpty()) { root.proposalRecords().markRequiredApprovers(true); } }
+    static void markRequiredApprovers(ConfigRoot root, Permit permit) {
+        if (!permit.required().isEmpty()) {
+            root.proposalRecords().markRequiredApprovers(true);
+        }
+    }
 
-static void checkFormat(ConfigRoot root) {
+    static void checkFormat(ConfigRoot root) {
         if (!root.proposalRecords().areSupported()) {
             throw RequestException.unfit(
                     "proposals need format version 2, and the tree has version 1; run revtree upgrade");

@@ -152,9 +152,11 @@ record ProposalView(
         }
     }
 
-/** Returns the change of the branch, for rights that are judged without a merge. An unknown one is empty. */
-CommitGuard.Change change(ConfigRoot root) { String any = root.head().commit().id().toString();
-return Bridge.CORE.asChange(diff != null ? diff : root.diff(any, any)); }
+    /** Returns the change of the branch, for rights that are judged without a merge. An unknown one is empty. */
+    CommitGuard.Change change(ConfigRoot root) {
+        String any = root.head().commit().id().toString();
+        return Bridge.CORE.asChange(diff != null ? diff : root.diff(any, any));
+    }
 
     /** Returns the proposal with only the status that its record has. */
     Proposal proposal() {
@@ -201,7 +203,10 @@ return Bridge.CORE.asChange(diff != null ? diff : root.diff(any, any)); }
                 ended,
                 false,
                 commits.listed().stream().map(filter::commit).toList(),
-                commits.count(), List.of(), new Discussion(root, this, change(root), entry.getChange()).comments(), false);
+                commits.count(),
+                List.of(),
+                new Discussion(root, this, change(root), entry.getChange()).comments(),
+                false);
     }
 
     private ProposedCommits endedCommits(ConfigRoot root) {
@@ -241,7 +246,10 @@ return Bridge.CORE.asChange(diff != null ? diff : root.diff(any, any)); }
 
     static Review.Approval approval(Approval given, @Nullable String whyVoid) {
         return new Review.Approval(
-                given.getApprover(), instant(given.getTime()), ChangeId.parse(ProposalRecords.changeOf(given)), whyVoid);
+                given.getApprover(),
+                instant(given.getTime()),
+                ChangeId.parse(ProposalRecords.changeOf(given)),
+                whyVoid);
     }
 
     static @Nullable Deadline deadline(Entry entry) {

@@ -1,6 +1,5 @@
 package io.revtree.service.review;
 
-import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitId;
@@ -11,6 +10,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.DeadlineException;
 import io.revtree.PreparedCommit;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
 import io.revtree.proposal.ProposalRecords;
@@ -142,23 +142,25 @@ public final class RootProposals implements Proposals {
     public Review approve(long id, ChangeId expect, int changesMax) {
         ProposalView view = view(id);
         checkOpen(view.entry());
-        Approval approval = trial(view).approval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
+        Approval approval =
+                trial(view).approval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
         ProposalOpener.markRequiredApprovers(root, permit);
-checkOpen(present(id, records.approve(view.entry(), approval)));
+        checkOpen(present(id, records.approve(view.entry(), approval)));
         audit("approval", view.entry(), Map.of("change", expect.toString()));
         return review(id, changesMax);
     }
 
     @Override
-public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
-String checked = Review.Comment.checked(text);
-ProposalView view = view(id);
-checkOpen(view.entry());
-Review.Comment comment = trial(view).comment(checked, expect);
-audit("comment", view.entry(), Map.of("change", Objects.toString(comment.change(), "")));
-return comment; }
+    public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
+        String checked = Review.Comment.checked(text);
+        ProposalView view = view(id);
+        checkOpen(view.entry());
+        Review.Comment comment = trial(view).comment(checked, expect);
+        audit("comment", view.entry(), Map.of("change", Objects.toString(comment.change(), "")));
+        return comment;
+    }
 
-@Override
+    @Override
     public Proposal reject(long id, @Nullable String reason) {
         String words = Objects.requireNonNullElse(reason, "");
         if (words.length() > REASON_CHARS_MAX) {

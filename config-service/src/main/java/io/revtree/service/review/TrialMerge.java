@@ -1,7 +1,5 @@
 package io.revtree.service.review;
 
-import io.revtree.service.text.Text;
-import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.ChangeId;
 import io.revtree.Commit;
 import io.revtree.CommitGuard;
@@ -17,6 +15,7 @@ import io.revtree.Region;
 import io.revtree.RuleViolationException;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.internal.workflow.proposal.ProposedCommits;
+import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
@@ -28,6 +27,7 @@ import io.revtree.service.filter.WriteGuard;
 import io.revtree.service.filter.WriteResults;
 import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
+import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
 import java.util.EnumSet;
 import java.util.List;
@@ -87,7 +87,7 @@ final class TrialMerge {
         Commit target = root.findBranch(entry.getInto());
         this.results = new WriteResults(
                 filter, target == null ? root.head() : root.at(target.id().toString()));
-        AtomicReference<CommitGuard.Change> seen = new AtomicReference<>(view.change(root));
+        AtomicReference<CommitGuard.Change> seen = new AtomicReference<>();
         if (head == null || target == null) {
             this.base = null;
             this.commits = ProposedCommits.UNKNOWN;
@@ -100,7 +100,7 @@ final class TrialMerge {
             this.commits = root.proposalRecords().commits(head, target.id());
             obstacle = run(head, seen);
         }
-        this.change = Objects.requireNonNull(seen.get());
+        this.change = Objects.requireNonNullElseGet(seen.get(), () -> view.change(root));
         this.approvers = new Approvers(permit, entry, change, preview.changeId(), commits.authors());
     }
 
@@ -117,7 +117,7 @@ final class TrialMerge {
             }
             return e;
         }
-        CommitGuard.Change own = Objects.requireNonNull(seen.get());
+        CommitGuard.Change own = Objects.requireNonNullElseGet(seen.get(), () -> view.change(root));
         return own.changesSchema() || own.firstChange(Region.ALL, Region.NONE) != null
                 ? null
                 : ProposalView.conflict("branch '" + entry.getInto() + "' has all changes of branch '"
@@ -156,18 +156,26 @@ final class TrialMerge {
     }
 
     /** Returns the record of the caller's approval, or refuses it. */
-Approval approval(ChangeId expect) { checkApproval(expect); return approvers.approval(expect); }
+    Approval approval(ChangeId expect) {
+        checkApproval(expect);
+        return approvers.approval(expect);
+    }
 
-/** @param expect the change that the comment is about; null for any, also one that cannot be merged */
-Review.Comment comment(String text, @Nullable ChangeId expect) {
-discussion().checkWriter();
-if (expect != null && !expect.equals(preview.changeId())) { checkChange(expect); }
-return discussion().add(text); }
+    /** @param expect the change that the comment is about; null for any, also one that cannot be merged */
+    Review.Comment comment(String text, @Nullable ChangeId expect) {
+        discussion().checkWriter();
+        if (expect != null && !expect.equals(preview.changeId())) {
+            checkChange(expect);
+        }
+        return discussion().add(text);
+    }
 
-private Discussion discussion() { return new Discussion(root, view, change, Objects.toString(preview.changeId(), "")); }
+    private Discussion discussion() {
+        return new Discussion(root, view, change, Objects.toString(preview.changeId(), ""));
+    }
 
-/** @param expect the change that the caller has seen; null for any */
-private void checkApproval(@Nullable ChangeId expect) {
+    /** @param expect the change that the caller has seen; null for any */
+    private void checkApproval(@Nullable ChangeId expect) {
         String lack = approvers.whyNot(permit);
         if (lack != null && view.head() != null) {
             throw RequestException.forbidden(lack);
@@ -200,13 +208,23 @@ private void checkApproval(@Nullable ChangeId expect) {
         }
     }
 
-private void checkApprovals(Approvers rules) {
-int missing = rules.missing();
-if (missing == 0) { return; }
-List<Review.WaitingPaths> waiting = rules.waiting();
-boolean isUniform = waiting.size() == 1 && waiting.get(0).required().isEmpty() && rules.counting().isEmpty();
-throw RequestException.forbidden("proposal " + entry.getId() + " needs " + (waiting.size() > 1 ? "at least " : "") + Text.count(missing, "more approval", "more approvals") + " of its change; "
-+ (isUniform ? "ask an approver" : waiting.get(0).sentence() + (waiting.size() > 1 ? ", and its review lists the other paths" : ""))); }
+    private void checkApprovals(Approvers rules) {
+        int missing = rules.missing();
+        if (missing == 0) {
+            return;
+        }
+        List<Review.WaitingPaths> waiting = rules.waiting();
+        boolean isUniform = waiting.size() == 1
+                && waiting.get(0).required().isEmpty()
+                && rules.counting().isEmpty();
+        throw RequestException.forbidden(
+                "proposal " + entry.getId() + " needs " + (waiting.size() > 1 ? "at least " : "")
+                        + Text.count(missing, "more approval", "more approvals") + " of its change; "
+                        + (isUniform
+                                ? "ask an approver"
+                                : waiting.get(0).sentence()
+                                        + (waiting.size() > 1 ? ", and its review lists the other paths" : "")));
+    }
 
     /** Returns the target for the landing, which takes only this change, and judges it again on each head. */
     ConfigBranch landingTarget() {
@@ -259,7 +277,10 @@ throw RequestException.forbidden("proposal " + entry.getId() + " needs " + (wait
                 whyNotLand(),
                 mayReject(),
                 commits.listed().stream().map(filter::commit).toList(),
-                commits.count(), approvers.waiting(), discussion().comments(), refusal(discussion()::checkWriter) == null);
+                commits.count(),
+                approvers.waiting(),
+                discussion().comments(),
+                refusal(discussion()::checkWriter) == null);
     }
 
     /** An approver needs no right to write, so only the proposer is told to ask for one. */

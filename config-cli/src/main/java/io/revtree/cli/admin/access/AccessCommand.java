@@ -1,6 +1,5 @@
 package io.revtree.cli.admin.access;
 
-import io.revtree.service.access.Access;
 import com.google.protobuf.DynamicMessage;
 import io.revtree.ConfigRoot;
 import io.revtree.Schema;
@@ -14,6 +13,7 @@ import io.revtree.server.policy.AccessRules.Protect;
 import io.revtree.server.policy.AccessRules.Rule;
 import io.revtree.server.policy.AccessText;
 import io.revtree.server.policy.RulesReader;
+import io.revtree.service.access.Access;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Patterns;
 import io.revtree.service.request.RefKind;
@@ -98,7 +98,7 @@ public final class AccessCommand extends ServiceCommand {
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             AccessRules rules = read(new Patterns(empty, schema, this::note));
             noteIdleProtections(rules, branches);
-new Access(empty, () -> rules, same -> same).warnings().forEach(each -> note(Text.plain(each)));
+            new Access(empty, () -> rules, same -> same).warnings().forEach(each -> note(Text.plain(each)));
             if (path == null) {
                 report(rules, out);
                 return;

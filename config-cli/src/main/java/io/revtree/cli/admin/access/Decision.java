@@ -144,8 +144,11 @@ final class Decision {
         return words(allowed.protect()) + ": "
                 + file.protects().stream()
                         .filter(each -> ask(alone(each), WRITER).protect() != Extent.NONE)
-                        .map(each -> Text.count(each.protection().approvals(), "approval", "approvals") + each.protection().required().stream().map(who -> " and " + who).collect(Collectors.joining()) + " by line "
-                                + each.line())
+                        .map(each -> Text.count(each.protection().approvals(), "approval", "approvals")
+                                + each.protection().required().stream()
+                                        .map(who -> " and " + who)
+                                        .collect(Collectors.joining())
+                                + " by line " + each.line())
                         .collect(Collectors.joining(", "));
     }
 

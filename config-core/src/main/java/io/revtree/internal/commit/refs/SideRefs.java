@@ -27,8 +27,8 @@ public final class SideRefs {
     /** Name of the side branch with the proposals. */
     public static final String PROPOSALS = "~proposals";
 
-/** Name of the side branch with the comments on proposals. */
-public static final String COMMENTS = "~comments";
+    /** Name of the side branch with the comments on proposals. */
+    public static final String COMMENTS = "~comments";
 
     /** End of the name of a side tag that keeps the later commits of a branch too. */
     public static final String SINCE = "/since";

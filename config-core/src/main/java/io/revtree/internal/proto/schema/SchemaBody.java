@@ -40,8 +40,8 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The same for a reconciler whose calls have the native form, which release 0.4 cannot write. */
     public static final String NATIVE = "native";
 
-/** The feature of the proposals' side branch while protections require approvers, whom release 0.4 would not wait for. */
-public static final String REQUIRED_APPROVERS = "required_approvers";
+    /** The feature of the proposals' side branch while protections require approvers, whom release 0.4 would not wait for. */
+    public static final String REQUIRED_APPROVERS = "required_approvers";
 
     private static final Pattern FEATURE = Pattern.compile("[a-z_]{1,64}");
 

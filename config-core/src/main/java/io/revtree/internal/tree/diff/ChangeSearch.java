@@ -55,10 +55,15 @@ public final class ChangeSearch {
     }
 
     /** Passes on every place that such a search can find in a set. */
-public static void forEach(Tree from, Tree to, NodeSet in, Predicate<ConfigPath> skipped, Consumer<ConfigPath> action) {
-ConfigPath unused = first(from, to, in, NodeSet.NONE, skipped.or(path -> { action.accept(path); return true; })); }
+    public static void forEach(
+            Tree from, Tree to, NodeSet in, Predicate<ConfigPath> skipped, Consumer<ConfigPath> action) {
+        ConfigPath unused = first(from, to, in, NodeSet.NONE, skipped.or(path -> {
+            action.accept(path);
+            return true;
+        }));
+    }
 
-/**
+    /**
      * A place of a search.
      *
      * @param in null if every node here is searched

@@ -25,7 +25,8 @@ record RecordKind(String tags, String loss) {
                     + "ID; revert the unwanted ones";
         } else if (name.equals(SideRefs.PROPOSALS)) {
             return "all proposals and approvals are forgotten; their branches stay, and can be proposed again";
-} else if (name.equals(SideRefs.COMMENTS)) { return "all comments are forgotten; the proposals and their approvals stay";
+        } else if (name.equals(SideRefs.COMMENTS)) {
+            return "all comments are forgotten; the proposals and their approvals stay";
         } else if (name.startsWith(SideRefs.RECONCILER)) {
             return "the reconciler forgets its pause and its pending removals, and calls its driver for all targets";
         } else if (name.startsWith(SideRefs.FOLDER)) {

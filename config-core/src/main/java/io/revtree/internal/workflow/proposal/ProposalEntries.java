@@ -1,12 +1,11 @@
 package io.revtree.internal.workflow.proposal;
 
-import io.revtree.internal.proto.schema.SchemaBody;
-import java.util.function.Predicate;
 import io.revtree.ConfigPath;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
@@ -14,6 +13,7 @@ import io.revtree.proposal.ProposalProtos.Records;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,20 +26,31 @@ public final class ProposalEntries {
     /** One state of the side branch. */
     private record Stored(long lastId, boolean hasRequiredApprovers, SideTable<Entry> entries) {
         static Stored of(Tree tree) {
-            Records header = (Records) tree.root().message(); return new Stored(header.getLastId(), header.getHasRequiredApprovers(), new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
+            Records header = (Records) tree.root().message();
+            return new Stored(
+                    header.getLastId(),
+                    header.getHasRequiredApprovers(),
+                    new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
         }
 
         Tree writeTo(Tree tree) {
             Records header = ((Records) tree.root().message())
-                    .toBuilder().setLastId(lastId).setHasRequiredApprovers(hasRequiredApprovers).build();
+                    .toBuilder()
+                            .setLastId(lastId)
+                            .setHasRequiredApprovers(hasRequiredApprovers)
+                            .build();
             return entries.writeTo(tree.update(ConfigPath.ROOT, header, false));
         }
 
-        Stored with(long id, SideTable<Entry> table) { return new Stored(id, hasRequiredApprovers, table); }
+        Stored with(long id, SideTable<Entry> table) {
+            return new Stored(id, hasRequiredApprovers, table);
+        }
 
-List<String> features() { return hasRequiredApprovers ? List.of(SchemaBody.REQUIRED_APPROVERS) : List.of(); }
+        List<String> features() {
+            return hasRequiredApprovers ? List.of(SchemaBody.REQUIRED_APPROVERS) : List.of();
+        }
 
-Optional<Entry> withToken(long token) {
+        Optional<Entry> withToken(long token) {
             return entries.all().filter(each -> each.getToken() == token).findFirst();
         }
 
@@ -55,7 +66,12 @@ Optional<Entry> withToken(long token) {
 
     public ProposalEntries(Repository repository) {
         this.side = new SideBranch<>(
-                repository, SideRefs.PROPOSALS, Records.getDefaultInstance(), Stored::of, Stored::writeTo, Stored::features);
+                repository,
+                SideRefs.PROPOSALS,
+                Records.getDefaultInstance(),
+                Stored::of,
+                Stored::writeTo,
+                Stored::features);
     }
 
     /** Reads all entries, by rising number. */
@@ -97,12 +113,16 @@ Optional<Entry> withToken(long token) {
     }
 
     /** Sets the required feature for required approvers, or removes it unless a proposal is open. */
-public void markRequiredApprovers(boolean exist) {
-Predicate<Stored> isNeeded = state -> exist || (state.hasRequiredApprovers && state.entries.all().anyMatch(each -> each.getState() == Entry.State.OPEN));
-if (side.read(state -> state == null ? exist : state.hasRequiredApprovers != isNeeded.test(state))) {
-Stored unused = side.commit(state -> new Stored(state.lastId, isNeeded.test(state), state.entries)); } }
+    public void markRequiredApprovers(boolean exist) {
+        Predicate<Stored> isNeeded = state -> exist
+                || (state.hasRequiredApprovers
+                        && state.entries.all().anyMatch(each -> each.getState() == Entry.State.OPEN));
+        if (side.read(state -> state == null ? exist : state.hasRequiredApprovers != isNeeded.test(state))) {
+            Stored unused = side.commit(state -> new Stored(state.lastId, isNeeded.test(state), state.entries));
+        }
+    }
 
-/** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
+    /** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
     public void remove(Entry entry) {
         Stored unused = side.commitIfExists(state -> {
             Entry old = state.find(entry);

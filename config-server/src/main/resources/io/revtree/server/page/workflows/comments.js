@@ -10,7 +10,7 @@ const PREFORMATTED = /^(@@ |\+\+\+ |[-+]? {2}|[-+ ]?\t)/m;
 /** @param {ReviewComment} comment */
 const entry = ({author, time: when, change_id, outdated, text}) =>
   html`<li class="panel ${outdated ? 'outdated' : ''}">
-    <p class="by">
+    <p class="writer">
       <b><bdi>${author}</bdi></b> <span class="facts">${time(when)}</span>
       ${outdated ? html`<span class="earlier">on an earlier change</span>` : nothing}
       ${change_id ? html`<code class="facts" title=${change_id}>${change_id.slice(0, 12)}</code>` : nothing}
@@ -59,14 +59,23 @@ function commentForm(page, route, {proposal, change, may_comment}) {
     } catch (caught) {
       const {reason, message} = asProblem(caught);
       refusal.textContent =
-        reason === 'UNEXPECTED_CHANGE' ? 'The proposal has just changed. Read it, and send the comment again.' : message;
+        reason === 'UNEXPECTED_CHANGE'
+          ? 'The proposal has just changed. Read it, and send the comment again.'
+          : message;
     } finally {
       field.readOnly = false;
     }
     await page.again();
   };
   return html`<form @submit=${submit}>
-    <textarea aria-label="Your comment" placeholder="Add a comment" dir="auto" required .value=${draft(key)} @input=${keep}></textarea>
+    <textarea
+      aria-label="Your comment"
+      placeholder="Add a comment"
+      dir="auto"
+      required
+      .value=${draft(key)}
+      @input=${keep}
+    ></textarea>
     <p class="problem" role="alert"></p>
     <p class="send">
       <span class="facts">Everybody who may read the whole change will see it.</span>

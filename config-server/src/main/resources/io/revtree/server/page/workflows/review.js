@@ -47,7 +47,8 @@ export async function reviewView(page, url, isUpdate) {
           ${commitList(review)}${proposedChange(review)}${heirChanges(change)}${discussion(page, route, review)}
         </section>
         <section class="panel verdict" aria-label="Review">
-          ${proposal.state === 'open' ? html`<h2>${headline(review)}</h2>` : ending(proposal)} ${approvals(review)}${waitingList(review)}
+          ${proposal.state === 'open' ? html`<h2>${headline(review)}</h2>` : ending(proposal)}
+          ${approvals(review)}${waitingList(review)}
           ${proposal.state === 'open' ? nextStep(page, route, review) : nothing}
         </section>
       </div>`,
@@ -115,7 +116,7 @@ function headline({change, approvals: given, approvals_missing, waiting = [], wh
   if (change.violation_count) return `Blocked by ${counted(change.violation_count)}`;
   const isApproved = given.some(({why_void}) => !why_void);
   if (waiting.length > 1) return isApproved ? 'Needs more approvals' : 'Needs approvals';
-if (approvals_missing) return `Needs ${some(approvals_missing, isApproved ? 'more approval' : 'approval')}`;
+  if (approvals_missing) return `Needs ${some(approvals_missing, isApproved ? 'more approval' : 'approval')}`;
   return !why_not_land ? 'Ready to land' : isApproved ? 'Approved' : 'Open';
 }
 
@@ -148,7 +149,12 @@ function waitingPaths({paths, count, approvals_missing, approvers, required, obs
   const needs = approvals_missing ? [...required, some(approvals_missing, 'approval') + from] : required;
   return html`<li>
     <span>Waits for <bdi>${needs.join(' and ')}</bdi></span>
-    ${paths.map((path) => html`<small><code><bdi>${path}</bdi></code></small>`)}
+    ${paths.map(
+      (path) =>
+        html`<small
+          ><code><bdi>${path}</bdi></code></small
+        >`,
+    )}
     ${count > paths.length ? html`<small>and ${number(count - paths.length)} more</small>` : nothing}
     ${count ? nothing : html`<small>paths that you may not read</small>`}
     ${obstacle ? html`<small class="problem">${obstacle}</small>` : nothing}
@@ -157,7 +163,11 @@ function waitingPaths({paths, count, approvals_missing, approvers, required, obs
 
 /** @param {Review} review */
 const waitingList = ({waiting = []}) =>
-  waiting.length ? html`<ul class="bare unapproved">${waiting.map(waitingPaths)}</ul>` : nothing;
+  waiting.length
+    ? html`<ul class="bare unapproved">
+        ${waiting.map(waitingPaths)}
+      </ul>`
+    : nothing;
 
 /**
  * Shows the one button that brings an open proposal forward, or the reason for which the user has none.
@@ -170,7 +180,7 @@ function nextStep(page, route, review) {
   const verb = approvals_missing ? 'approve' : 'land';
   const obstacle = approvals_missing ? why_not_approve : why_not_land;
   const hasApproved = review.approvals.some(({approver, why_void}) => approver === page.caller.name && !why_void);
-const isUnread = !obstacle && change.change_id !== readChange;
+  const isUnread = !obstacle && change.change_id !== readChange;
   const run = page.action(async () => {
     try {
       const {deadline} = await send('POST', withQuery(`${route}/${verb}`, {expect: change.change_id}));
