@@ -157,6 +157,11 @@ public final class ConfigDiff {
         return states.schemas.inherits();
     }
 
+    GuardedChange asChange() {
+        return new GuardedChange(
+                states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false);
+    }
+
     /** See {@link Bridge#forEachHeir}. */
     void forEachHeir(Region readable, Consumer<ConfigChange> action) {
         if (!states.schemas.inherits()) {

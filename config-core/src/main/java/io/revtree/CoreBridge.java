@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.bridge.ChangedPlace;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.bridge.FailureGroup;
 import io.revtree.internal.bridge.Heirs;
@@ -145,6 +146,16 @@ final class CoreBridge implements Bridge {
     @Override
     public boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting) {
         return change instanceof GuardedChange guarded && guarded.mayUncoverSecret(waiting);
+    }
+
+    @Override
+    public CommitGuard.Change asChange(ConfigDiff diff) {
+        return diff.asChange();
+    }
+
+    @Override
+    public Collection<ChangedPlace> places(CommitGuard.Change change, Region in) {
+        return ((GuardedChange) change).places(in);
     }
 
     @Override

@@ -67,6 +67,8 @@ class BridgeTest {
                     "DeadlineProtos",
                     "LeaseKeeper",
                     "LedgerProtos",
+                    "CommentProtos",
+                    "ProposalComments",
                     "ProposalProtos",
                     "ProposalRecords",
                     "ProposedCommits"));

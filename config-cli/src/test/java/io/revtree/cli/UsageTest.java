@@ -55,6 +55,7 @@ class UsageTest {
                 "revert",
                 "propose",
                 "proposals",
+                "comment",
                 "approve",
                 "reject",
                 "land",

@@ -17,9 +17,11 @@ import io.revtree.cli.proto.SchemaSources;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.service.Proposals;
 import io.revtree.service.TreeService;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.Audit;
+import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
 import io.revtree.service.agent.AgentService;
 import io.revtree.service.notify.EventKind;
@@ -83,6 +85,9 @@ final class Installation implements AutoCloseable {
         Schema schema = (actions.contains(Action.SET_IDENTITY) ? types : types.unique("Dev.ip")).build();
         String empty = """
                 {"sites": [{"name": "a"}, {"name": "b"}], "profs": [{"name": "core", "mtu": "1500"}, {"name": "edge", "mtu": "1500"}]}""";
+        if (actions.contains(Action.REVIEW_TOGETHER)) {
+            empty = empty.replace("}]}", "}, {\"name\": \"of-a\"}, {\"name\": \"of-b\"}]}");
+        }
         ConfigRoot.builder(store, schema)
                 .clock(clock)
                 .compress(false)
@@ -109,6 +114,12 @@ final class Installation implements AutoCloseable {
         }
     }
 
+    /** Returns the proposals as a token with the role write sees them. */
+    Proposals proposalsOf(String token) {
+        return service.as(access.permit(new Identity(token, Identity.Ceiling.WRITE), Audit.NONE))
+                .proposals();
+    }
+
     void startNotifications() {
         receiver = new RecordingReceiver();
         earlierEvents = storedEvents();
@@ -123,6 +134,12 @@ final class Installation implements AutoCloseable {
                         root.refresh().log().map(commit -> "commit https://page/commit/" + commit.id()),
                         root.confirmations().takenBack().stream()
                                 .map(each -> "rollback https://page/commit/" + each.commit()),
+                        root.proposalRecords().list().stream()
+                                .filter(each -> !root.proposalRecords()
+                                        .comments()
+                                        .on(each)
+                                        .isEmpty())
+                                .map(each -> "comment https://page/proposals/" + each.getId()),
                         root.proposalRecords().list().stream()
                                 .map(each -> "proposal.opened https://page/proposals/" + each.getId()))
                 .flatMap(each -> each)

@@ -218,6 +218,7 @@ final class ProductRun {
             case PROPOSE -> proposals.propose(step);
             case AMEND -> proposals.amend(step);
             case APPROVE -> proposals.approve(step);
+            case REVIEW_TOGETHER -> proposals.reviewTogether(step);
             case LAND -> proposals.land(step);
             case EXPORT -> folder.export(step);
             case FOREIGN_EXPORT -> folder.exportElsewhere(step);
@@ -292,6 +293,7 @@ final class ProductRun {
         devices.checkEqual(product.plain(MAIN));
         hosts.finish();
         restUntilNextStep();
+        proposals.checkComments();
         product.checkNotifications();
         product.checkSecrets();
     }

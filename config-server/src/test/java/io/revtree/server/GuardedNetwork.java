@@ -53,6 +53,10 @@ final class GuardedNetwork implements AutoCloseable {
                 .build();
     }
 
+    void enforce(AccessPolicy inForce) {
+        policy = inForce;
+    }
+
     /** Puts a policy in force, with the rights of users by their names. */
     void enforce(Map<String, List<Grant>> grants, Protection... protections) {
         policy = new AccessPolicy() {

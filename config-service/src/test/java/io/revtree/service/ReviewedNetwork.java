@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** A small network whose first device is protected. anna writes; bob and cleo also approve. */
@@ -57,7 +58,7 @@ final class ReviewedNetwork implements AutoCloseable {
     final List<Protection> protections =
             new ArrayList<>(List.of(new Protection("main", List.of(PROTECTED + "/**"), 1)));
     final Set<String> removedLogins = new HashSet<>();
-    final List<String> audit = new ArrayList<>();
+    final List<String> audit = new CopyOnWriteArrayList<>();
 
     static Grant approving(String pattern) {
         return new Grant(List.of(), List.of(), List.of(), List.of(pattern), Grant.ALL_BRANCHES);

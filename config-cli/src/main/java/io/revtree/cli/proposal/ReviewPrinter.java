@@ -24,15 +24,20 @@ import io.revtree.service.summary.ChangeSummary;
 import io.revtree.service.text.Text;
 import io.revtree.status.Deadline;
 import java.util.Iterator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Printer of a proposal for its reviewer: who asks for what, the change, and the approvals. No line begins with a user's text, so that no
+ * Printer of a proposal for its reviewer: who asks for what, the change, the comments and the approvals. No line begins with a user's text, so that no
  * title can pass for a change or its id.
  */
 record ReviewPrinter(TreeConnection tree, Output out) {
 
     private static final int CHANGE_DIGITS = 12;
+
+    /** The characters that move a terminal's cursor or reorder its text. A tab stays, since a comment may be a diff. */
+    private static final Pattern CONTROLS =
+            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069&&[^\t]]");
 
     void print(Review review) {
         printHeading(review);
@@ -40,6 +45,7 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         out.line("");
         printChange(review);
         out.line("");
+        review.comments().forEach(this::printComment);
         printState(review);
     }
 
@@ -123,6 +129,17 @@ record ReviewPrinter(TreeConnection tree, Output out) {
         }
     }
 
+    private void printComment(Review.Comment comment) {
+        ChangeId change = comment.change();
+        line("comment by " + comment.author() + " " + out.style().moment(comment.time())
+                + (change == null ? "" : " on change " + change.toString().substring(0, CHANGE_DIGITS))
+                + (comment.isOutdated() ? " (an earlier change)" : ""));
+        comment.text()
+                .lines()
+                .forEach(text -> out.line("  | " + CONTROLS.matcher(text).replaceAll(" ")));
+        out.line("");
+    }
+
     private void printState(Review review) {
         for (Review.Approval approval : review.approvals()) {
             String who = approval.approver() + " " + out.style().moment(approval.time()) + " for change "
@@ -132,6 +149,7 @@ record ReviewPrinter(TreeConnection tree, Output out) {
                             ? "approved by " + who
                             : "void approval by " + who + ": " + approval.whyVoid());
         }
+        review.waiting().forEach(paths -> line("not approved: " + paths.sentence()));
         line(ProposalLines.state(review));
     }
 

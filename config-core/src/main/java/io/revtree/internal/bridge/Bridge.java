@@ -233,6 +233,12 @@ public interface Bridge {
     /** Returns whether a node may inherit another secret after a change, once one of some waiting changes is rolled back. */
     boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting);
 
+    /** Returns the differences of two whole states as a guard would see them. */
+    CommitGuard.Change asChange(ConfigDiff diff);
+
+    /** Returns all places of a region that {@link CommitGuard.Change#firstEffectiveChange} can find, in a change that the core has made. */
+    Collection<ChangedPlace> places(CommitGuard.Change change, Region in);
+
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);
 

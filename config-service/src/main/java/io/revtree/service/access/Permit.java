@@ -12,6 +12,7 @@ import io.revtree.service.access.Identity.Ceiling;
 import io.revtree.service.request.RequestException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +33,13 @@ public final class Permit {
      * Nodes that only a proposal changes.
      *
      * @param region the nodes
-     * @param approvals the number of approvers that a change of them needs
+     * @param approvals the number of approvers that a change of each needs
+     * @param required those who must approve such a change
      */
-    public record Protected(Region region, int approvals) {}
+    public record Protected(Region region, int approvals, List<Who> required) {}
+
+    /** Nodes, and callers whom rules let approve them. */
+    public record Approving(Region region, List<Who> callers) {}
 
     Permit(Access access, @Nullable BoundPolicy policy, Identity caller, Audit audit) {
         this.access = access;
@@ -155,6 +160,16 @@ public final class Permit {
     /** Returns the protections of a branch. */
     public List<Protected> protections(String branch) {
         return policy == null ? List.of() : policy.protections(branch);
+    }
+
+    /** Returns the approvers that the protections of any branch require. */
+    public Set<Who> required() {
+        return policy == null ? Set.of() : policy.required;
+    }
+
+    /** Returns the holders of the right to approve, if the policy {@linkplain ListedPolicy lists} them. */
+    public List<Approving> approvers() {
+        return policy == null ? List.of() : policy.approvers();
     }
 
     /** Returns whether a rule or a protection names a branch without a wildcard. */

@@ -8,6 +8,7 @@ import io.revtree.service.Proposal;
 import io.revtree.service.Proposals;
 import io.revtree.service.Review;
 import io.revtree.service.operation.ProposalOperations.ApproveProposal;
+import io.revtree.service.operation.ProposalOperations.CommentOnProposal;
 import io.revtree.service.operation.ProposalOperations.GetProposal;
 import io.revtree.service.operation.ProposalOperations.LandProposal;
 import io.revtree.service.operation.ProposalOperations.ListProposals;
@@ -54,6 +55,11 @@ record RemoteProposals(Connection connection) implements Proposals {
     public Review approve(long id, ChangeId expect, int changesMax) {
         int asked = Answers.changesToAsk(expect, changesMax);
         return shortened(connection.call(new ApproveProposal(id, expect, asked)), changesMax);
+    }
+
+    @Override
+    public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
+        return connection.call(new CommentOnProposal(id, expect, Review.Comment.checked(text)));
     }
 
     @Override

@@ -8,6 +8,7 @@ public enum EventKind {
     BRAKE,
     ROLLBACK,
     PROPOSAL,
+    COMMENT,
     COMMIT;
 
     /** Returns the word for this kind in files, events and refs. */

@@ -10,6 +10,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.DeadlineException;
 import io.revtree.PreparedCommit;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.proposal.ProposalProtos.Landing;
 import io.revtree.proposal.ProposalRecords;
@@ -141,10 +142,22 @@ public final class RootProposals implements Proposals {
     public Review approve(long id, ChangeId expect, int changesMax) {
         ProposalView view = view(id);
         checkOpen(view.entry());
-        trial(view).checkApproval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
-        checkOpen(present(id, records.approve(view.entry(), Approvers.approval(permit.caller(), expect))));
+        Approval approval =
+                trial(view).approval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
+        ProposalOpener.markRequiredApprovers(root, permit);
+        checkOpen(present(id, records.approve(view.entry(), approval)));
         audit("approval", view.entry(), Map.of("change", expect.toString()));
         return review(id, changesMax);
+    }
+
+    @Override
+    public Review.Comment comment(long id, String text, @Nullable ChangeId expect) {
+        String checked = Review.Comment.checked(text);
+        ProposalView view = view(id);
+        checkOpen(view.entry());
+        Review.Comment comment = trial(view).comment(checked, expect);
+        audit("comment", view.entry(), Map.of("change", Objects.toString(comment.change(), "")));
+        return comment;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.proposal.ProposalProtos.Approval;
 import io.revtree.proposal.ProposalProtos.Entry;
@@ -12,6 +13,7 @@ import io.revtree.proposal.ProposalProtos.Records;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +24,30 @@ public final class ProposalEntries {
     static final int ENDED_MAX = 200;
 
     /** One state of the side branch. */
-    private record Stored(long lastId, SideTable<Entry> entries) {
+    private record Stored(long lastId, boolean hasRequiredApprovers, SideTable<Entry> entries) {
         static Stored of(Tree tree) {
-            long lastId = ((Records) tree.root().message()).getLastId();
-            return new Stored(lastId, new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
+            Records header = (Records) tree.root().message();
+            return new Stored(
+                    header.getLastId(),
+                    header.getHasRequiredApprovers(),
+                    new SideTable<>(tree, Records.ENTRIES_FIELD_NUMBER, Entry.class));
         }
 
         Tree writeTo(Tree tree) {
             Records header = ((Records) tree.root().message())
-                    .toBuilder().setLastId(lastId).build();
+                    .toBuilder()
+                            .setLastId(lastId)
+                            .setHasRequiredApprovers(hasRequiredApprovers)
+                            .build();
             return entries.writeTo(tree.update(ConfigPath.ROOT, header, false));
+        }
+
+        Stored with(long id, SideTable<Entry> table) {
+            return new Stored(id, hasRequiredApprovers, table);
+        }
+
+        List<String> features() {
+            return hasRequiredApprovers ? List.of(SchemaBody.REQUIRED_APPROVERS) : List.of();
         }
 
         Optional<Entry> withToken(long token) {
@@ -50,7 +66,12 @@ public final class ProposalEntries {
 
     public ProposalEntries(Repository repository) {
         this.side = new SideBranch<>(
-                repository, SideRefs.PROPOSALS, Records.getDefaultInstance(), Stored::of, Stored::writeTo);
+                repository,
+                SideRefs.PROPOSALS,
+                Records.getDefaultInstance(),
+                Stored::of,
+                Stored::writeTo,
+                Stored::features);
     }
 
     /** Reads all entries, by rising number. */
@@ -77,7 +98,7 @@ public final class ProposalEntries {
             Entry entry = next.apply(state.entries.all().toList(), state.lastId)
                     .setToken(token)
                     .build();
-            return new Stored(entry.getId(), state.entries.put(entry));
+            return state.with(entry.getId(), state.entries.put(entry));
         });
         return after.withToken(token).orElseThrow();
     }
@@ -86,9 +107,19 @@ public final class ProposalEntries {
     public @Nullable Entry change(Entry entry, UnaryOperator<Entry> change) {
         Stored after = side.commitIfExists(state -> {
             Entry old = state.find(entry);
-            return old == null ? state : new Stored(state.lastId, put(state.entries, change.apply(old)));
+            return old == null ? state : state.with(state.lastId, put(state.entries, change.apply(old)));
         });
         return after == null ? null : after.find(entry);
+    }
+
+    /** Sets the required feature for required approvers, or removes it unless a proposal is open. */
+    public void markRequiredApprovers(boolean exist) {
+        Predicate<Stored> isNeeded = state -> exist
+                || (state.hasRequiredApprovers
+                        && state.entries.all().anyMatch(each -> each.getState() == Entry.State.OPEN));
+        if (side.read(state -> state == null ? exist : state.hasRequiredApprovers != isNeeded.test(state))) {
+            Stored unused = side.commit(state -> new Stored(state.lastId, isNeeded.test(state), state.entries));
+        }
     }
 
     /** Removes an entry that nobody has seen. A draft gives its number back if that is the last one. */
@@ -99,7 +130,7 @@ public final class ProposalEntries {
                 return state;
             }
             boolean givesBack = old.getState() == Entry.State.DRAFT && state.lastId == old.getId();
-            return new Stored(givesBack ? state.lastId - 1 : state.lastId, state.entries.remove(old));
+            return state.with(givesBack ? state.lastId - 1 : state.lastId, state.entries.remove(old));
         });
     }
 
