@@ -33,6 +33,7 @@ import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Patterns;
 import io.revtree.service.agent.AgentService;
+import io.revtree.service.live.LiveNodes;
 import io.revtree.service.notify.EventOrigin;
 import io.revtree.service.notify.EventReceiver;
 import io.revtree.service.notify.Notifier;
@@ -607,7 +608,7 @@ public final class RevtreeServer implements AutoCloseable {
                     new Access(root, policies, earlier -> trusted.hasRemoved(earlier) ? null : known.current(earlier));
             Admissions admissions = new Admissions(callers, access, service, audit);
             Readiness readiness = new Readiness(service);
-            Watches watches = new Watches();
+            Watches watches = new Watches(new LiveNodes(root, service));
             StoreResource storeResource = new StoreResource(store, budget);
             LoginResource login = new LoginResource(sessions, audit);
             HttpResponses responses = new HttpResponses(site, limits, service, audit);

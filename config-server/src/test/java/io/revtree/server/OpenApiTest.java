@@ -29,8 +29,10 @@ import io.revtree.server.resource.WatchResource;
 import io.revtree.server.transport.BodyLimit;
 import io.revtree.server.transport.Limits;
 import io.revtree.server.transport.MemoryBudget;
+import io.revtree.server.watch.Watches;
 import io.revtree.service.Proposals;
 import io.revtree.service.agent.AgentService;
+import io.revtree.service.live.LiveNodes;
 import io.revtree.service.root.RootService;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import java.io.IOException;
@@ -218,7 +220,7 @@ class OpenApiTest {
         Limits limits = new Limits(new Server(), memory, new BodyLimit(1, 1));
         return new Routes(
                 new LoginResource(sessions, audit),
-                new WatchResource(service, new io.revtree.server.watch.Watches()),
+                new WatchResource(service, new Watches(new LiveNodes(root, service))),
                 new AgentResource(
                         new AgentService(root, service.codec()),
                         new HttpResponses(new SiteGuard(Set.of(), Set.of()), limits, service, audit)),

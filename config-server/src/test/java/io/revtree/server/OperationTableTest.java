@@ -79,6 +79,7 @@ class OperationTableTest {
             DELETE /v1/branches/*     DeleteBranch
             GET /v1/deleted-branches  ListBranches
             GET /v1/watch             Watch
+            GET /v1/live              none: it is the protocol of config-client
             GET /v1/caller            none: it serves logins; GetRights has the rights
             POST /v1/login            none: a session is a cookie
             DELETE /v1/login          none: a session is a cookie

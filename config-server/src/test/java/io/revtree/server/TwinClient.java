@@ -14,7 +14,11 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthProto;
 import io.grpc.protobuf.StatusProto;
 import io.revtree.v1.TreeProtos;
+import java.io.BufferedReader;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -117,17 +121,25 @@ final class TwinClient implements AutoCloseable {
                 query.add(each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8));
             }
         }
-        HttpResponse<Stream<String>> response =
-                HTTP.send(request.uri(URI.create(server + line.path() + query)).build(), BodyHandlers.ofLines());
+        HttpResponse<InputStream> response =
+                HTTP.send(request.uri(URI.create(server + line.path() + query)).build(), BodyHandlers.ofInputStream());
         StringBuilder text = new StringBuilder();
         response.headers().map().forEach((name, values) -> text.append(name + ": " + String.join(", ", values) + "\n"));
-        try (Stream<String> lines = response.body()) {
+        try (DataInputStream in = new DataInputStream(response.body())) {
+            if (text.indexOf("vnd.revtree.live") >= 0) {
+                return new Answer("200", text + frame(in) + frame(in));
+            }
+            Stream<String> lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).lines();
             boolean isWatch = text.indexOf("text/event-stream") >= 0;
             String answer = isWatch ? events(lines.iterator(), head) : lines.collect(Collectors.joining("\n"));
             DescribedAnswers.check(response, answer);
             text.append(answer);
         }
         return new Answer(String.valueOf(response.statusCode()), text.toString());
+    }
+
+    private static String frame(DataInputStream in) throws IOException {
+        return (char) in.readByte() + new String(in.readNBytes(in.readInt()), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the events before the heart-beat at a position. Heart-beats come by the clock, and have a commit's id alone. */

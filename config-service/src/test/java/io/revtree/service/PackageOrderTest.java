@@ -23,6 +23,7 @@ class PackageOrderTest {
     private static final String FILTER = "io.revtree.service.filter";
     private static final String REVIEW = "io.revtree.service.review";
     private static final String ROOT = "io.revtree.service.root";
+    private static final String LIVE = "io.revtree.service.live";
 
     private static final List<String> ORDER = List.of(
             "io.revtree.service.net",
@@ -45,7 +46,8 @@ class PackageOrderTest {
             NOTIFY,
             FILTER,
             REVIEW,
-            ROOT);
+            ROOT,
+            LIVE);
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -70,7 +72,7 @@ class PackageOrderTest {
     @Test
     void noRequestOrAnswerLeadsToTheTreeBehindTheService() {
         assertThat(CLASSES.stream()
-                        .filter(type -> !List.of(ACCESS, AGENT, NOTIFY, FILTER, REVIEW, ROOT)
+                        .filter(type -> !List.of(ACCESS, AGENT, NOTIFY, FILTER, REVIEW, ROOT, LIVE)
                                 .contains(type.getPackageName()))
                         .flatMap(PackageOrderTest::usedBy))
                 .noneMatch(used -> used.isAssignableTo(ConfigView.class) || used.isEquivalentTo(ConfigDiff.class));

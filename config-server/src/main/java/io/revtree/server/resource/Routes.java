@@ -93,6 +93,7 @@ public final class Routes {
                 new Route("DELETE", "/v1/branches/*", WRITE, RefsResource.BRANCHES::delete),
                 new Route("GET", "/v1/deleted-branches", READ, RefsResource::deleted),
                 new Route("GET", "/v1/watch", READ, watches::watch),
+                new Route("GET", "/v1/live", READ, watches::live),
                 new Route("POST", AgentResource.CALL, READ, agents::await),
                 new Route("POST", AgentResource.REPORT, READ, agents::report),
                 new Route("GET", "/v1/caller", READ, call -> ServerResource.caller(call, treeName)),

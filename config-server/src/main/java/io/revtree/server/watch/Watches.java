@@ -6,6 +6,7 @@ import io.revtree.server.transport.Refusal;
 import io.revtree.server.transport.Refusal.Reason;
 import io.revtree.service.Feed;
 import io.revtree.service.TreeService;
+import io.revtree.service.live.LiveNodes;
 import io.revtree.service.request.RefKind;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +32,11 @@ public final class Watches implements AutoCloseable {
 
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final SharedEvents events = new SharedEvents();
+    private final LiveStreams live;
 
     /** A thread of its own, since a slow store must not hold up the server's timers. */
-    private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "revtree-watched-branches");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService checks =
+            Executors.newSingleThreadScheduledExecutor(work -> daemon(work, "revtree-watched-branches"));
 
     private volatile boolean isClosed;
 
@@ -48,11 +47,22 @@ public final class Watches implements AutoCloseable {
      */
     public record Accepted(TreeService tree, Feed feed, String pattern, CommitId start) {}
 
+    public Watches(LiveNodes nodes) {
+        live = new LiveStreams(nodes, events);
+    }
+
+    static Thread daemon(Runnable work, String name) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
     /** Sends heart-beats from now on, with this time between them. */
     public void start(Scheduler scheduler, long millis) {
         long pause = Math.max(1, Math.min(millis, CHECK_MILLIS_MAX));
         var unused = checks.scheduleWithFixedDelay(this::check, pause, pause, TimeUnit.MILLISECONDS);
         scheduleBeat(scheduler, millis);
+        live.start(pause);
     }
 
     private void scheduleBeat(Scheduler scheduler, long millis) {
@@ -106,10 +116,23 @@ public final class Watches implements AutoCloseable {
     public Accepted accept(TreeService tree, @Nullable String branch, String pattern, @Nullable String from) {
         Feed feed = tree.feed(branch, pattern);
         CommitId start = feed.start(from);
-        if (isClosed || streams.size() >= STREAMS_MAX) {
+        requireRoom();
+        return new Accepted(tree, feed, pattern, start);
+    }
+
+    private void requireRoom() {
+        if (isClosed || count() >= STREAMS_MAX) {
             throw new Refusal(Reason.BUSY, "the server takes no more watches for now; try again");
         }
-        return new Accepted(tree, feed, pattern, start);
+    }
+
+    /** Begins to send the values of a node, or throws before the response begins. */
+    public void openLive(LiveStreams.Wanted wanted, Admission admission, EventSink sink) {
+        requireRoom();
+        Runnable end = live.open(wanted, admission, sink);
+        if (isClosed) { // meanwhile, and perhaps without seeing this stream
+            end.run();
+        }
     }
 
     /** Begins to send the events of a watch. Returns an action that ends it, for a sink that sees its client leave. */
@@ -124,7 +147,7 @@ public final class Watches implements AutoCloseable {
 
     /** Returns how many streams are open. */
     public int count() {
-        return streams.size();
+        return streams.size() + live.count();
     }
 
     /** Ends all streams. Their clients connect again, to another server or later. */
@@ -132,6 +155,7 @@ public final class Watches implements AutoCloseable {
     public void close() {
         isClosed = true;
         checks.shutdown();
+        live.close();
         List.copyOf(streams).forEach(EventStream::close);
     }
 }

@@ -1,0 +1,111 @@
+package io.revtree.server.watch;
+
+import io.revtree.Registration;
+import io.revtree.server.login.Admission;
+import io.revtree.service.live.LiveNodes;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The open streams of live values. One thread brings them all to the newest state, after each commit and at each tick. A tick reads the
+ * store before it sends heartbeats, so a server whose store hangs falls silent.
+ *
+ * <p>Every fault ends the streams that it concerns. Their clients connect again, and get it as the response. Thread-safe.
+ */
+public final class LiveStreams {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveStreams.class);
+
+    private final LiveNodes nodes;
+    private final SharedEvents memory;
+    private final Set<LiveStream> streams = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isDue = new AtomicBoolean();
+    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
+            1, work -> Watches.daemon(work, "revtree-live-values"), new ThreadPoolExecutor.DiscardPolicy());
+
+    /** Null while there is no stream, so that commits cost nothing. Used by the thread alone. */
+    private @Nullable Registration commits;
+
+    /** The parameters of a request for a live value. */
+    public record Wanted(LiveNodes.Query query, boolean reveals, int heartbeatSeconds) {}
+
+    LiveStreams(LiveNodes nodes, SharedEvents memory) {
+        this.nodes = nodes;
+        this.memory = memory;
+    }
+
+    void start(long tickMillis) {
+        var unused = thread.scheduleWithFixedDelay(() -> update(true), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Sends the first value, or throws before the response begins. */
+    Runnable open(Wanted wanted, Admission admission, EventSink sink) {
+        LiveStream stream = new LiveStream(this, memory, wanted, admission, sink);
+        stream.sendValue(stream.read(nodes.refreshed()));
+        streams.add(stream);
+        wake();
+        return stream::end;
+    }
+
+    void wake() {
+        if (!isDue.getAndSet(true)) {
+            thread.execute(() -> {
+                isDue.set(false);
+                update(false);
+            });
+        }
+    }
+
+    private void update(boolean isTick) {
+        streams.removeIf(LiveStream::isEnded);
+        // The list is taken before the state, or a new stream could get an older value than its first one.
+        List<LiveStream> open = List.copyOf(streams);
+        endOnFault(open, () -> {
+            listen(!open.isEmpty());
+            LiveNodes.State state = isTick && !open.isEmpty() ? nodes.refreshed() : nodes.known();
+            for (List<LiveStream> alike : open.stream()
+                    .collect(Collectors.groupingBy(LiveStream::audience))
+                    .values()) {
+                LiveRead shared = alike.get(0).read(state);
+                endOnFault(alike, () -> alike.forEach(stream -> stream.update(shared, isTick)));
+            }
+        });
+    }
+
+    private void listen(boolean isNeeded) {
+        if (isNeeded && commits == null) {
+            commits = nodes.onCommit(this::wake);
+        } else if (!isNeeded && commits != null) {
+            commits.close();
+            commits = null;
+        }
+    }
+
+    private static void endOnFault(List<LiveStream> concerned, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) { // the ticks must go on
+            LOG.debug("{} live values end", concerned.size(), e);
+            concerned.forEach(LiveStream::end);
+        }
+    }
+
+    int count() {
+        return streams.size();
+    }
+
+    void close() {
+        streams.forEach(LiveStream::end);
+        thread.execute(() -> listen(false));
+        thread.shutdown();
+    }
+}
