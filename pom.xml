@@ -52,6 +52,8 @@
     <module>config-service</module>
     <module>config-server</module>
     <module>config-metrics</module>
+    <module>config-client</module>
+    <module>revtree-client-spring-boot-starter</module>
     <module>revtree-spring-boot-starter</module>
     <module>config-cli</module>
     <module>dist/archives</module>
@@ -313,6 +315,16 @@
       <dependency>
         <groupId>io.revtree</groupId>
         <artifactId>config-metrics</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
+        <artifactId>config-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
+        <artifactId>revtree-client-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -183,6 +183,11 @@
       <version>${version.commonmark}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
+      <artifactId>config-client</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -53,6 +53,10 @@
     </dependency>
     <dependency>
       <groupId>io.revtree</groupId>
+      <artifactId>revtree-client-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.revtree</groupId>
       <artifactId>store-memory</artifactId>
     </dependency>
     <dependency>

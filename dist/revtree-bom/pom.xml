@@ -31,6 +31,16 @@
       </dependency>
       <dependency>
         <groupId>io.revtree</groupId>
+        <artifactId>config-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
+        <artifactId>revtree-client-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.revtree</groupId>
         <artifactId>config-rules</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -26,6 +26,7 @@
     <module>boot-4-postgres</module>
     <module>boot-4-redis</module>
     <module>boot-4-cassandra</module>
+    <module>client</module>
     <module>modules</module>
     <module>protoc-3</module>
     <module>protobuf-3</module>

@@ -125,7 +125,7 @@
     <profile>
       <id>ci</id>
       <properties>
-        <test>Boot4*Test, ApplicationTest, MigrationBeansTest, OutdatedInstanceTest, RevtreeAutoConfigurationTest, UnusedCassandraTest</test>
+        <test>Boot4*Test, ApplicationTest, ClientBeanTest, MigrationBeansTest, OutdatedInstanceTest, RevtreeAutoConfigurationTest, UnusedCassandraTest</test>
       </properties>
     </profile>
   </profiles>

@@ -152,6 +152,7 @@ record Goal(String what, String unit, boolean atMost, double bound, ToDoubleFunc
                     PostgresGrowth.goals(),
                     WRITERS.stream(),
                     GrpcReads.goals(),
+                    LiveClients.goals(),
                     ServedEtcd.goals(),
                     EngineWriters.goals(),
                     Arrays.stream(Engine.values()).flatMap(Goal::figuresOf))

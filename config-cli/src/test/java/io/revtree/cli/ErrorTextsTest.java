@@ -44,6 +44,7 @@ class ErrorTextsTest {
             "CommitInfo", // the message of a commit
             "FaultList", // looks for the id of an object
             "InputFaults", // limits the length
+            "LiveConnector", // cuts the text out of its JSON
             "Patterns", // shows a placeholder instead of the key that stood in for it
             "RequestException", // removes the path, which it has as data
             "StoreAddress"); // shows a URL as the user gave it

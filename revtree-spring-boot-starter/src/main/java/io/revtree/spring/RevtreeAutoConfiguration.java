@@ -8,6 +8,7 @@ import io.revtree.Keyring;
 import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.SecretException;
+import io.revtree.client.spring.RevtreeClientAutoConfiguration;
 import io.revtree.spi.SecretCipher;
 import io.revtree.spring.StoreOpener.InitializedDatabase;
 import io.revtree.status.Confirmations;
@@ -27,11 +28,13 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /** Opens the tree that {@code revtree.url} and {@code revtree.root-type} name, and creates it if there is none. */
-@AutoConfiguration
+@AutoConfiguration(after = RevtreeClientAutoConfiguration.class)
+@Conditional(OpensTree.class)
 @EnableConfigurationProperties(RevtreeProperties.class)
 public final class RevtreeAutoConfiguration {
 

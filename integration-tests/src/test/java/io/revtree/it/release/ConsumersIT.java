@@ -34,7 +34,7 @@ class ConsumersIT {
 
     /** The projects of a short run. */
     private static final String ONE_OF_EACH_KIND =
-            "all,boot-3-postgres,boot-3-server,boot-4-postgres,boot-4-redis,modules,protobuf-3";
+            "all,boot-3-postgres,boot-3-server,boot-4-postgres,boot-4-redis,client,modules,protobuf-3";
 
     /** Jars, POMs and SBOMs, with their signatures and checksums, and Maven's lists of versions. */
     private static final String PUBLISHED =

@@ -1,0 +1,81 @@
+package io.revtree.client;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The options of a client. They are set only on a copy that no other code has seen yet. */
+final class ClientSettings {
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
+    private static final int HEARTBEAT_SECONDS_MAX = 10;
+
+    enum Secrets {
+        REFUSE,
+        KEEP_SEALED,
+        REVEAL
+    }
+
+    final List<String> servers;
+
+    @Nullable
+    Path tokenFile;
+
+    @Nullable
+    Path caFile;
+
+    @Nullable
+    Path cache;
+
+    Duration timeout = Duration.ofSeconds(15);
+    Secrets secrets = Secrets.REFUSE;
+    boolean isEffective;
+    boolean hasChildren = true;
+
+    ClientSettings(List<String> urls) {
+        if (urls.isEmpty()) {
+            throw new IllegalArgumentException("no server is named; give a URL such as https://config.example");
+        }
+        servers = urls.stream().map(ClientSettings::checked).distinct().toList();
+    }
+
+    private static String checked(String url) {
+        // The message leaves the URL out, which may have a password.
+        if (!url.matches("https?://[^@?#,\\s]+") || URI.create(url).getHost() == null) {
+            throw new IllegalArgumentException("the URL of a server has the form https://HOST[:PORT][/PREFIX];"
+                    + " give a token with tokenFile, and a private authority with caFile");
+        }
+        if (url.startsWith("http:") && !LOOPBACK.contains(URI.create(url).getHost())) {
+            throw new IllegalArgumentException(
+                    url + " would send the token over the network for all to read; write https://");
+        }
+        return url.replaceAll("/+$", "");
+    }
+
+    ClientSettings copy() {
+        ClientSettings copy = new ClientSettings(servers);
+        copy.tokenFile = tokenFile;
+        copy.caFile = caFile;
+        copy.cache = cache;
+        copy.timeout = timeout;
+        copy.secrets = secrets;
+        copy.isEffective = isEffective;
+        copy.hasChildren = hasChildren;
+        return copy;
+    }
+
+    /** Returns the parameters that select a value. */
+    String query(String path) {
+        return "path=" + URLEncoder.encode(path, StandardCharsets.UTF_8) + "&children=" + hasChildren + "&effective="
+                + isEffective + "&reveal=" + (secrets == Secrets.REVEAL);
+    }
+
+    URI uri(String server, String path) {
+        return URI.create(server + "/v1/live?" + query(path) + "&heartbeat="
+                + Math.min(timeout.toSeconds() / 3, HEARTBEAT_SECONDS_MAX));
+    }
+}

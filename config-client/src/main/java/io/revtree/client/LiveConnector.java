@@ -1,0 +1,116 @@
+package io.revtree.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
+
+/** The HTTP client of one watch. It turns every response but a stream of values into an exception that names the remedy. */
+final class LiveConnector implements AutoCloseable {
+    private static final int TEXT_BYTES_MAX = 16 << 10;
+    private static final Pattern DETAIL = Pattern.compile("\"detail\":\\s*\"((?:[^\"\\\\]|\\\\.){0,500}+)");
+
+    private final ClientSettings settings;
+    private final HttpClient http;
+
+    LiveConnector(ClientSettings settings) throws IOException {
+        this.settings = settings;
+        // HTTP/2 would use a silent connection again. No task blocks, so the client needs no pool of threads.
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run);
+        this.http = (settings.caFile == null ? builder : builder.sslContext(trusting(settings.caFile))).build();
+    }
+
+    private static SSLContext trusting(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+            authorities.load(null, null);
+            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                authorities.setCertificateEntry("ca" + authorities.size(), each);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(authorities);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IOException("the CA file " + file + " must have certificates in PEM: " + e, e);
+        }
+    }
+
+    /** Returns the frames of a node. A read fails if the server is silent for too long. */
+    InputStream open(String server, String path) throws IOException, InterruptedException {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(settings.uri(server, path)).timeout(settings.timeout);
+        if (settings.tokenFile != null) {
+            request.header("Authorization", "Bearer " + token(settings.tokenFile));
+        }
+        try {
+            var response = http.send(request.build(), HttpResponse.BodyHandlers.ofPublisher());
+            LiveBody body = new LiveBody(settings.timeout);
+            response.body().subscribe(body);
+            String type = response.headers().firstValue("Content-Type").orElse("no content type");
+            if (response.statusCode() == 200 && type.startsWith("application/vnd.revtree.live")) {
+                return body;
+            }
+            try (body) {
+                byte[] problem = body.readNBytes(type.startsWith("application/problem+json") ? TEXT_BYTES_MAX : 0);
+                throw new IOException(
+                        refusal(response.statusCode(), type, new String(problem, StandardCharsets.UTF_8)));
+            }
+        } catch (ConnectException | HttpTimeoutException e) {
+            throw new IOException("no server answers; check the URL, and that the server runs", e);
+        } catch (SSLException e) {
+            throw new IOException("TLS has failed (" + e.getMessage() + "); name a private authority with caFile", e);
+        }
+    }
+
+    private static String token(Path file) throws IOException {
+        String token;
+        try (InputStream in = Files.newInputStream(file)) {
+            token = new String(in.readNBytes(TEXT_BYTES_MAX), StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            throw new IOException("the token file " + file + " cannot be read: " + e, e);
+        }
+        if (!token.matches("[!-~]+")) { // the JDK's own refusal would quote the token
+            throw new IOException("the token file " + file + " must have one token and nothing else");
+        }
+        return token;
+    }
+
+    static String refusal(int status, String type, String problem) {
+        Matcher detail = DETAIL.matcher(problem);
+        if (!detail.find()) {
+            return "the response (" + status + ", " + type + ") is not from Revtree; check the URL and any proxy";
+        }
+        if (status == 404 && !problem.contains("\"path\":")) { // a missing node has that member
+            return "the server has no live values at this URL; upgrade it to release 0.5 or later, or correct the URL's path";
+        }
+        return detail.group(1).replaceAll("\\\\([\"\\\\])", "$1") + " (" + status + ")";
+    }
+
+    /** Ends the client's thread. Before Java 21, only the garbage collector can. */
+    @Override
+    public void close() {
+        try {
+            HttpClient.class.getMethod("shutdownNow").invoke(http);
+        } catch (ReflectiveOperationException before21) {
+            // The watch drops its only reference.
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.revtree.client;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Internal;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Parses values with a generated class, and refuses those that a program would misread. Immutable. */
+final class LiveDecoder<M extends Message> {
+    private static final String SEALED = "revtree:sealed:";
+
+    private final Class<M> type;
+    private final Descriptor descriptor;
+    private final Parser<? extends Message> parser;
+    private final ClientSettings.Secrets secrets;
+    private final ByteString fingerprint;
+
+    LiveDecoder(Class<M> type, ClientSettings.Secrets secrets) {
+        Message prototype;
+        try {
+            // A module must export its messages to protobuf anyway, and so need not export them to this one.
+            prototype = Internal.getDefaultInstance(type);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(
+                    type.getName() + " is not a class that protoc has generated, or is not exported", e);
+        }
+        this.type = type;
+        this.descriptor = prototype.getDescriptorForType();
+        // A field that the class lacks must not make two values differ.
+        this.parser = DiscardUnknownFieldsParser.wrap(prototype.getParserForType());
+        this.secrets = secrets;
+        this.fingerprint = CacheFile.sha256(declarations(descriptor, new HashSet<>()));
+    }
+
+    private static ByteString declarations(Descriptor message, Set<Descriptor> seen) {
+        ByteString all = message.toProto().toByteString();
+        for (FieldDescriptor field : message.getFields()) {
+            if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
+                all = all.concat(field.getEnumType().toProto().toByteString());
+            } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && seen.add(field.getMessageType())) {
+                all = all.concat(declarations(field.getMessageType(), seen));
+            }
+        }
+        return all;
+    }
+
+    /** Returns a hash that tells this version of the class from others. */
+    ByteString fingerprint() {
+        return fingerprint;
+    }
+
+    /** @param last the previous value, whose meaning the program is known to understand if it had the same class */
+    M decode(ReceivedValue next, @Nullable ReceivedValue last) throws IOException {
+        if (last == null || !last.types().equals(next.types())) {
+            TypeFit fit = new TypeFit(descriptor, next.types());
+            if (last != null && last.readBy().equals(fingerprint)) {
+                fit.requireSameConversions(new TypeFit(descriptor, last.types()));
+            }
+        }
+        M message = type.cast(parser.parseFrom(next.bytes()));
+        if (secrets != ClientSettings.Secrets.KEEP_SEALED) {
+            refuseSealed(message);
+        }
+        return message;
+    }
+
+    private void refuseSealed(Message message) throws IOException {
+        for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
+            for (Object value : field.getValue() instanceof List<?> list ? list : List.of(field.getValue())) {
+                if (value instanceof Message inner) {
+                    refuseSealed(inner);
+                } else if (isSealed(value)) {
+                    throw new IOException(field.getKey().getFullName() + " is a sealed secret; "
+                            + (secrets == ClientSettings.Secrets.REVEAL
+                                    ? "the token lacks the right to reveal it, or the server its key"
+                                    : "call reveal(), or keepSealed() if the program does not use it"));
+                }
+            }
+        }
+    }
+
+    /** Bytes are searched whole, since those of an Any are a message. */
+    private static boolean isSealed(Object value) {
+        return (value instanceof String text && text.startsWith(SEALED))
+                || (value instanceof ByteString bytes
+                        && bytes.toString(StandardCharsets.ISO_8859_1).contains(SEALED));
+    }
+}

@@ -1,0 +1,230 @@
+package io.revtree.client;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that keeps one value current. It stays with a server until anything fails, and then tries the next. Each connection begins
+ * with the whole value, so there is no position to resume from. Thread-safe.
+ */
+final class NodeFollower<M extends Message> {
+    private static final Logger LOG = LoggerFactory.getLogger(Live.class);
+    private static final long PAUSE_MILLIS_MIN = 250;
+    private static final long PAUSE_MILLIS_MAX = 10_000;
+
+    record Staleness(Instant since, String reason) {}
+
+    private final ClientSettings settings;
+    private final String path;
+    private final LiveDecoder<M> decoder;
+    private final @Nullable CacheFile cache;
+    private final Runnable onValue;
+    private final Thread thread;
+    private final CountDownLatch started = new CountDownLatch(1);
+
+    private volatile @Nullable M value;
+    private volatile @Nullable Staleness staleness;
+    private volatile boolean isStopped;
+
+    // Used by the thread alone.
+    private final Map<String, String> faults = new LinkedHashMap<>();
+    private @Nullable ReceivedValue held;
+    private Instant confirmed = Instant.now();
+    private int failedRounds;
+
+    NodeFollower(ClientSettings settings, String path, Class<M> type, Runnable onValue) {
+        this.settings = settings;
+        this.path = path;
+        this.decoder = new LiveDecoder<>(type, settings.secrets);
+        String key = new TreeSet<>(settings.servers) + " " + settings.query(path) + " " + type.getName();
+        this.cache = settings.cache == null ? null : new CacheFile(settings.cache, key);
+        this.onValue = onValue;
+        this.thread = daemon(this::run, "revtree-client " + path);
+    }
+
+    static Thread daemon(Runnable work, String name) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Waits until a server has sent a value, or each has failed once. */
+    void start() {
+        thread.start();
+        try {
+            started.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            stop();
+            throw new RevtreeClientException(path + ": the wait for the first value was interrupted");
+        }
+        if (value == null) {
+            throw new RevtreeClientException(
+                    "cannot read " + path + ": " + staleness().orElseThrow().reason());
+        }
+    }
+
+    M value() {
+        return Objects.requireNonNull(value);
+    }
+
+    Optional<Staleness> staleness() {
+        return Optional.ofNullable(staleness);
+    }
+
+    void stop() {
+        isStopped = true;
+        thread.interrupt();
+        try {
+            thread.join(settings.timeout.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        String end = "the watch is closed";
+        try (LiveConnector connector = new LiveConnector(settings)) {
+            readCache();
+            while (!isStopped) {
+                for (String server : settings.servers) {
+                    tryServer(connector, server);
+                }
+                if (value == null) {
+                    end = reasons();
+                    return;
+                }
+                started.countDown();
+                Thread.sleep(pauseMillis(failedRounds++, ThreadLocalRandom.current()));
+            }
+        } catch (InterruptedException e) {
+            LOG.debug("the watch of {} ends", path);
+        } catch (IOException | RuntimeException | Error e) {
+            end = described(e);
+            LOG.error("the watch of {} has failed", path, e);
+        } finally {
+            staleness = new Staleness(confirmed, end);
+            started.countDown();
+        }
+    }
+
+    /** Returns a random pause, so that the replicas of a service do not return at once. */
+    static long pauseMillis(int failedRounds, RandomGenerator random) {
+        long longest = (long) Math.min(PAUSE_MILLIS_MAX, PAUSE_MILLIS_MIN * Math.pow(2, failedRounds));
+        return random.nextLong(longest / 4, longest);
+    }
+
+    private void readCache() {
+        if (cache != null) {
+            try {
+                hold(cache.read());
+            } catch (IOException e) {
+                faults.put(
+                        "the cache " + cache,
+                        e instanceof NoSuchFileException ? "it does not exist yet" : described(e));
+            }
+        }
+    }
+
+    private void tryServer(LiveConnector connector, String server) throws InterruptedException {
+        try (InputStream body = connector.open(server, path)) {
+            follow(server, new DataInputStream(body));
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            if (isStopped) {
+                throw new InterruptedException();
+            }
+            String fault = described(e);
+            if (!fault.equals(faults.put(server, fault)) && value != null) {
+                LOG.warn("{} keeps its value of {}: {}: {}", path, confirmed, server, fault);
+            }
+            staleness = new Staleness(confirmed, reasons());
+        }
+    }
+
+    private void follow(String server, DataInputStream in) throws IOException {
+        ByteString types = ByteString.EMPTY;
+        boolean hasValue = false;
+        while (!isStopped) {
+            LiveFrame frame = LiveFrame.read(in);
+            if (hasValue) { // only a connection that lasts ends the backoff
+                failedRounds = 0;
+            }
+            if (frame.kind() == 'T') {
+                types = frame.content();
+            } else if (frame.kind() == 'V') {
+                accept(new ReceivedValue(
+                        server, Instant.now(), frame.sequence(), types, frame.content(), decoder.fingerprint()));
+                hasValue = true;
+            } else if (frame.kind() == 'H') {
+                if (!hasValue) {
+                    throw new IOException("the response does not begin with a value");
+                }
+                confirmed = Instant.now();
+            }
+        }
+    }
+
+    private void accept(ReceivedValue next) throws IOException {
+        // A server that is behind its own earlier answer was restored from a backup. Any other one may only lag.
+        if (held != null && next.sequence() < held.sequence() && !next.server().equals(held.server())) {
+            throw new IOException("it is behind the last value from " + held.server()
+                    + "; if that server is gone for good, start the program without its URL");
+        }
+        hold(next);
+        if (staleness != null) {
+            LOG.info("{} is current, from {}", path, next.server());
+        }
+        staleness = null;
+        faults.clear();
+        onValue.run();
+        if (cache != null) {
+            try {
+                cache.write(next);
+            } catch (IOException e) {
+                LOG.warn(
+                        "{} is not cached in {}, so a start without a server will lack this value: {}",
+                        path,
+                        cache,
+                        described(e));
+            }
+        }
+        started.countDown();
+    }
+
+    private void hold(ReceivedValue next) throws IOException {
+        value = decoder.decode(next, held);
+        held = next;
+        confirmed = next.time();
+    }
+
+    private String reasons() {
+        return faults.entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue())
+                .collect(Collectors.joining(" | "));
+    }
+
+    private static String described(Throwable fault) {
+        if (fault instanceof EOFException) {
+            return "the server has ended the connection";
+        }
+        return fault.getClass() == IOException.class ? String.valueOf(fault.getMessage()) : fault.toString();
+    }
+}

@@ -1,0 +1,126 @@
+package io.revtree.client;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.UninterpretedOption;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The proof that a generated class reads the bytes of the stored types as they are meant. Fields are paired by number, so names may
+ * differ, and either side may have further fields.
+ */
+final class TypeFit {
+    private final Map<String, DescriptorProto> messages = new HashMap<>();
+    private final Map<String, EnumDescriptorProto> enums = new HashMap<>();
+    private final Set<List<Object>> visited = new HashSet<>();
+
+    /** The number of migrations that have converted each field of the class that the tree has. */
+    private final Map<FieldDescriptor, Long> conversions = new LinkedHashMap<>();
+
+    /** @throws IOException if the class does not fit */
+    TypeFit(Descriptor own, ByteString storedTypes) throws IOException {
+        FileDescriptorProto file = FileDescriptorProto.parseFrom(storedTypes);
+        if (file.getMessageTypeCount() == 0) {
+            throw new IOException("the response is damaged: it has a value without types");
+        }
+        file.getMessageTypeList().forEach(type -> messages.put(type.getName(), type));
+        file.getEnumTypeList().forEach(type -> enums.put(type.getName(), type));
+        DescriptorProto stored = file.getMessageType(0);
+        if (!("." + stored.getName()).endsWith("." + own.getName()) && !isRenamed(own, stored)) {
+            throw new IOException("the node is a " + stored.getName() + ", not a " + own.getFullName()
+                    + "; check the path and the class");
+        }
+        compare(own, stored);
+    }
+
+    private static boolean isRenamed(Descriptor own, DescriptorProto stored) {
+        return !own.getFields().isEmpty()
+                && own.getFields().stream()
+                        .allMatch(field -> stored.getFieldList().stream()
+                                .anyMatch(other -> other.getName().equals(field.getName())
+                                        && other.getNumber() == field.getNumber()));
+    }
+
+    private void compare(Descriptor own, DescriptorProto stored) throws IOException {
+        for (DescriptorProto.ReservedRange freed : stored.getReservedRangeList()) {
+            FieldDescriptor field = own.findFieldByNumber(freed.getStart());
+            if (field != null) {
+                throw misfit(field, "was removed or moved by a migration");
+            }
+        }
+        for (FieldDescriptorProto other : stored.getFieldList()) {
+            FieldDescriptor field = own.findFieldByNumber(other.getNumber());
+            FieldDescriptor namesake = own.findFieldByName(other.getName());
+            if (field != null) {
+                compare(field, other);
+            } else if (namesake != null
+                    && stored.getFieldList().stream().noneMatch(each -> each.getNumber() == namesake.getNumber())) {
+                throw misfit(namesake, "has another number in the tree");
+            }
+        }
+    }
+
+    private void compare(FieldDescriptor field, FieldDescriptorProto stored) throws IOException {
+        if (field.getType().toProto() != stored.getType()
+                || field.isRepeated() != (stored.getLabel() == FieldDescriptorProto.Label.LABEL_REPEATED)) {
+            throw misfit(field, "has another type in the tree");
+        }
+        long count = stored.getOptions().getUninterpretedOptionList().stream()
+                .mapToLong(UninterpretedOption::getPositiveIntValue)
+                .sum();
+        conversions.merge(field, count, Math::max);
+        DescriptorProto message = messages.get(stored.getTypeName()); // absent for children that are not read
+        if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
+            for (EnumValueDescriptorProto other : enums.getOrDefault(
+                            stored.getTypeName(), EnumDescriptorProto.getDefaultInstance())
+                    .getValueList()) {
+                EnumValueDescriptor value = field.getEnumType().findValueByName(other.getName());
+                if (value != null && value.getNumber() != other.getNumber()) {
+                    throw misfit(field, "has another number for " + value.getName() + " in the tree");
+                }
+            }
+        } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && message != null) {
+            // A conversion to or from free JSON can lead to a message whose numbers happen to fit.
+            if (isWellKnown(message.getName())
+                    != isWellKnown(field.getMessageType().getFullName())) {
+                throw misfit(field, "has another type in the tree");
+            }
+            if (visited.add(List.of(field.getMessageType(), message.getName()))) {
+                compare(field.getMessageType(), message);
+            }
+        }
+    }
+
+    private static boolean isWellKnown(String message) {
+        return message.startsWith("google.protobuf.");
+    }
+
+    /** Refuses values that a migration has mapped since an earlier value, although their types still fit. */
+    void requireSameConversions(TypeFit earlier) throws IOException {
+        for (Map.Entry<FieldDescriptor, Long> now : conversions.entrySet()) {
+            if (!earlier.conversions.getOrDefault(now.getKey(), now.getValue()).equals(now.getValue())) {
+                throw new IOException("a migration has converted the values of "
+                        + now.getKey().getFullName()
+                        + "; once the program understands them, delete its cache and start it again");
+            }
+        }
+    }
+
+    private static IOException misfit(FieldDescriptor field, String problem) {
+        return new IOException(
+                field.getFullName() + " " + problem + "; build the program with the tree's present schema");
+    }
+}

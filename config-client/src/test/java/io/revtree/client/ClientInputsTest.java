@@ -1,0 +1,195 @@
+package io.revtree.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.UninterpretedOption;
+import io.revtree.client.mall.Shop;
+import io.revtree.client.mall.Tier;
+import io.revtree.client.mall.Till;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the parts of the client that read bytes and texts, without a server. */
+class ClientInputsTest {
+    private static final long SEED = Long.getLong("revtree.seed", 1);
+    private static final ByteString TYPES = types(type -> {});
+
+    private final Random random = new Random(SEED);
+    private final LiveDecoder<Shop> decoder = new LiveDecoder<>(Shop.class, ClientSettings.Secrets.REFUSE);
+
+    @TempDir
+    private Path folder;
+
+    private static ByteString types(Consumer<DescriptorProto.Builder> edit) {
+        DescriptorProto.Builder shop = Shop.getDescriptor().toProto().toBuilder();
+        edit.accept(shop);
+        return FileDescriptorProto.newBuilder()
+                .addMessageType(shop)
+                .addMessageType(Till.getDescriptor().toProto().toBuilder().setName(".mall.Till"))
+                .addEnumType(Tier.getDescriptor().toProto().toBuilder().setName(".mall.Tier"))
+                .build()
+                .toByteString();
+    }
+
+    /** Returns a value that another version of the class has received. */
+    private static ReceivedValue received(ByteString types, ByteString value) {
+        return new ReceivedValue("server", Instant.EPOCH, 7, types, value, ByteString.EMPTY);
+    }
+
+    private byte[] damaged(byte[] whole) {
+        if (random.nextInt(4) == 0) {
+            return Arrays.copyOf(whole, random.nextInt(whole.length));
+        }
+        byte[] bytes = whole.clone();
+        bytes[random.nextInt(bytes.length)] ^= (byte) random.nextInt(1, 256);
+        return bytes;
+    }
+
+    @Test
+    void damagedFramesAreReadOrRefused() throws Exception {
+        byte[] value = ServedMall.FIRST.toByteArray();
+        byte[] whole = ByteBuffer.allocate(18 + TYPES.size() + value.length)
+                .put((byte) 'T')
+                .putInt(TYPES.size())
+                .put(TYPES.toByteArray())
+                .put((byte) 'V')
+                .putInt(8 + value.length)
+                .putLong(7)
+                .put(value)
+                .array();
+        assertThat(decoded(whole)).isEqualTo(ServedMall.FIRST);
+        for (int round = 0; round < 3_000; round++) {
+            Throwable fault = catchThrowable(() -> decoded(damaged(whole)));
+            assertThat(fault == null || fault instanceof IOException)
+                    .as("seed %d, round %d: %s", SEED, round, fault)
+                    .isTrue();
+        }
+    }
+
+    private Shop decoded(byte[] frames) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(frames));
+        return decoder.decode(
+                received(LiveFrame.read(in).content(), LiveFrame.read(in).content()), null);
+    }
+
+    @Test
+    void anyProblemGivesAShortTextWithItsStatus() throws Exception {
+        assertThat(LiveConnector.refusal(400, "", "{\"detail\": \"no \\\"x\\\"\", \"kind\": \"y\"}"))
+                .isEqualTo("no \"x\" (400)");
+        byte[] whole = ("{\"detail\":\"" + "a\\\"".repeat(400) + "\"}").getBytes(StandardCharsets.UTF_8);
+        for (int round = 0; round < 1_000; round++) {
+            assertThat(LiveConnector.refusal(400, "", new String(damaged(whole), StandardCharsets.UTF_8)))
+                    .as("seed %d", SEED)
+                    .contains("400")
+                    .hasSizeLessThan(1_100);
+        }
+    }
+
+    @Test
+    void aDamagedOrForeignCacheIsRefused() throws Exception {
+        CacheFile cache = new CacheFile(folder, "one");
+        cache.write(received(TYPES, ServedMall.FIRST.toByteString()));
+        Path file = Path.of(cache.toString());
+        byte[] whole = Files.readAllBytes(file);
+        for (int round = 0; round < 200; round++) {
+            Files.write(file, damaged(whole));
+            assertThatThrownBy(cache::read, "seed %d", SEED).hasMessageContaining("damaged");
+        }
+        CacheFile other = new CacheFile(folder, "other");
+        Files.write(Path.of(other.toString()), whole);
+        assertThatThrownBy(other::read).hasMessageContaining("another watch");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void writersOfOneCacheLeaveOneWholePrivateFile() throws Exception {
+        ReceivedValue value = received(TYPES, ServedMall.FIRST.toByteString());
+        Callable<ReceivedValue> writer = () -> {
+            CacheFile cache = new CacheFile(folder, "shared");
+            cache.write(value);
+            return cache.read();
+        };
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            for (Future<ReceivedValue> read : threads.invokeAll(Collections.nCopies(20, writer))) {
+                assertThat(read.get()).isEqualTo(value);
+            }
+        } finally {
+            threads.shutdown();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            assertThat(files)
+                    .singleElement()
+                    .satisfies(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                            .isEqualTo("rw-------"));
+        }
+    }
+
+    @Test
+    void aNewerClassMayAddFieldsAndKnowsOfMappingsButMayNotRenumber() throws Exception {
+        ReceivedValue older = received(types(shop -> shop.removeField(1)), ByteString.EMPTY);
+        ByteString mapped = types(shop -> shop.getFieldBuilder(5)
+                .getOptionsBuilder()
+                .addUninterpretedOption(UninterpretedOption.newBuilder().setPositiveIntValue(1)));
+
+        assertThat(decoder.decode(older, null).getMaxItems()).isZero();
+        assertThat(decoder.decode(received(mapped, ServedMall.FIRST.toByteString()), older))
+                .isEqualTo(ServedMall.FIRST);
+        assertThatThrownBy(() -> decoder.decode(
+                        received(types(shop -> shop.getFieldBuilder(1).setNumber(20)), ByteString.EMPTY), null))
+                .hasMessageContaining("another number");
+    }
+
+    @Test
+    void pausesGrowToALimitAndDiffer() throws Exception {
+        assertThat(NodeFollower.pauseMillis(0, random)).isBetween(50L, 250L);
+        assertThat(Stream.generate(() -> NodeFollower.pauseMillis(Integer.MAX_VALUE, random))
+                        .limit(100)
+                        .distinct())
+                .hasSizeGreaterThan(50)
+                .allMatch(millis -> millis >= 2_500 && millis <= 10_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "config.invalid",
+                "http://config.invalid",
+                "https://a:sesame@config.invalid",
+                "https://config.invalid?token=sesame",
+                "https:///x"
+            })
+    void aWrongUrlIsRefusedBeforeAnyConnection(String url) {
+        assertThatThrownBy(() -> RevtreeClient.to(url))
+                .hasMessageContaining("https://")
+                .hasMessageNotContaining("sesame");
+    }
+}

@@ -1,0 +1,210 @@
+package io.revtree.client;
+
+import static io.revtree.client.ServedMall.SHOP;
+import static io.revtree.client.ServedMall.await;
+import static io.revtree.client.ServedMall.awaitItems;
+import static io.revtree.client.ServedMall.awaitStale;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Message;
+import com.sun.net.httpserver.HttpServer;
+import io.revtree.client.mall.Shop;
+import io.revtree.client.mall.Till;
+import io.revtree.server.Role;
+import io.revtree.store.tck.FaultyStore;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that each fault leaves the value, shows itself, and ends with its cause. */
+@Tag("ci")
+class OutagesTest {
+    @TempDir
+    private Path folder;
+
+    private ServedMall mall;
+
+    @BeforeEach
+    void serve() throws IOException {
+        mall = new ServedMall(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        mall.close();
+    }
+
+    @Test
+    void aRemovedNodeKeepsItsValueUntilItReturns() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        Message node = mall.root.get(SHOP);
+        mall.root.remove(SHOP);
+        awaitStale(shop, "404");
+        assertThat(shop.get()).isEqualTo(ServedMall.FIRST);
+
+        mall.root.add("/services", node);
+        awaitItems(shop, 1);
+    }
+
+    @Test
+    void aRevokedTokenGetsNoFurtherValueAndItsSuccessorIsRead() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        mall.tokens.remove("shop");
+        mall.set(SHOP, "max_items", 2);
+        awaitStale(shop, "401");
+        assertThat(shop.get()).isEqualTo(ServedMall.FIRST);
+
+        Files.writeString(mall.token, mall.tokens.add("shop", Role.READ));
+        awaitItems(shop, 2);
+    }
+
+    @Test
+    void aServerWhoseStoreIsDownDoesNotPassForCurrent() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        mall.store.downFrom(1);
+        awaitStale(shop, "503");
+
+        mall.store.heal();
+        awaitItems(shop, 1);
+    }
+
+    @Test
+    void aServerWhoseStoreHangsFallsSilent() throws Exception {
+        Live<Shop> shop = mall.client.timeout(Duration.ofSeconds(3)).watch(SHOP, Shop.class);
+        mall.store.delay(FaultyStore.Call.READ_REF, Duration.ofSeconds(5), Duration.ZERO);
+        awaitStale(shop, "silent for 3 s");
+
+        mall.store.heal().delay(FaultyStore.Call.READ_REF, Duration.ZERO, Duration.ZERO);
+        awaitItems(shop, 1);
+    }
+
+    @Test
+    void anUnchangedValueGetsOnlyHeartbeats() throws Exception {
+        ClientSettings settings = new ClientSettings(List.of(mall.url()));
+        settings.tokenFile = mall.token;
+        settings.timeout = Duration.ofSeconds(5);
+        try (LiveConnector connector = new LiveConnector(settings);
+                DataInputStream in = new DataInputStream(connector.open(mall.url(), SHOP))) {
+            mall.set("/defaults", "owner", "b");
+            for (char kind : new char[] {'T', 'V', 'H', 'H'}) {
+                assertThat(LiveFrame.read(in).kind()).isEqualTo(kind);
+            }
+        }
+    }
+
+    @Test
+    void aServerThatLagsIsTakenOnlyWhenItHasCaughtUp() throws Exception {
+        try (ServedMall lagging = new ServedMall(folder);
+                RevtreeClient client =
+                        RevtreeClient.to(mall.url(), lagging.url()).tokenFile(mall.token)) {
+            mall.set(SHOP, "max_items", 2);
+            Live<Shop> shop = client.watch(SHOP, Shop.class);
+            mall.server.close();
+            awaitStale(shop, lagging.url() + ": it is behind");
+            assertThat(shop.get().getMaxItems()).isEqualTo(2);
+
+            lagging.set(SHOP, "max_items", 2);
+            awaitItems(shop, 2);
+        }
+    }
+
+    @Test
+    void largeValuesArriveUpToTheLimit() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        for (int i = 1; i <= 9; i++) {
+            mall.root.add(
+                    SHOP + "/tills",
+                    Till.newBuilder()
+                            .setName("t" + i)
+                            .setMode("x".repeat(500_000))
+                            .build());
+            if (i == 8) {
+                await(() -> shop.get().getTillsCount() == 9, shop::staleReason);
+            }
+        }
+        awaitStale(shop, "watch smaller nodes");
+    }
+
+    @Test
+    void withoutAServerOnlyTheCacheOfTheSameWatchServes() throws Exception {
+        RevtreeClient cached = mall.client.cache(folder.resolve("cache"));
+        try (Live<Shop> shop = cached.watch(SHOP, Shop.class)) {
+            mall.set(SHOP, "max_items", 2);
+            awaitItems(shop, 2);
+        }
+        mall.server.close();
+
+        Live<Shop> restarted = cached.watch(SHOP, Shop.class);
+        assertThat(restarted.get().getMaxItems()).isEqualTo(2);
+        assertThat(restarted.staleSince()).isPresent();
+        assertThatThrownBy(() -> cached.effective().watch(SHOP, Shop.class))
+                .hasMessageContainingAll(mall.url(), "no server answers", "does not exist yet");
+    }
+
+    @Test
+    void aCacheThatCannotBeUsedStopsNothing() throws Exception {
+        awaitItems(mall.client.cache(mall.token).watch(SHOP, Shop.class), 1);
+    }
+
+    @Test
+    void aPrivateAuthorityMustBeNamed() throws Exception {
+        Path tls = Path.of("../config-server/src/test/resources/io/revtree/server/tls");
+        try (ServedMall secure =
+                new ServedMall(folder, server -> server.tls(tls.resolve("first.crt"), tls.resolve("first.key")))) {
+            Live<Shop> shop = secure.client.caFile(tls.resolve("first.crt")).watch(SHOP, Shop.class);
+            secure.set(SHOP, "mode", "x".repeat(500_000));
+            secure.set(SHOP, "max_items", 2);
+            awaitItems(shop, 2);
+
+            assertThatThrownBy(() -> secure.client.watch(SHOP, Shop.class)).hasMessageContaining("caFile");
+            assertThatThrownBy(() ->
+                            secure.client.caFile(tls.resolve("second.crt")).watch(SHOP, Shop.class))
+                    .hasMessageContaining("TLS has failed");
+            assertThatThrownBy(() -> secure.client.caFile(mall.token).watch(SHOP, Shop.class))
+                    .hasMessageContaining("PEM");
+        }
+    }
+
+    @Test
+    void aMalformedTokenIsNotQuoted() throws Exception {
+        Files.writeString(mall.token, "sesame\nmore");
+        assertThatThrownBy(() -> mall.client.watch(SHOP, Shop.class))
+                .hasMessageContaining("one token")
+                .hasMessageNotContaining("sesame");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 302, 401, 502})
+    void thePageOfAProxyIsNotAValue(int status) throws IOException {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        proxy.createContext("/", exchange -> {
+            exchange.getResponseHeaders().add("Content-Type", "text/html");
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write("<html>".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        proxy.start();
+        String url = "http://localhost:" + proxy.getAddress().getPort();
+        try (RevtreeClient both = RevtreeClient.to(url, mall.url()).tokenFile(mall.token)) {
+            assertThatThrownBy(() -> RevtreeClient.to(url).watch(SHOP, Shop.class))
+                    .hasMessageContaining("(" + status + ", text/html) is not from Revtree");
+            awaitItems(both.watch(SHOP, Shop.class), 1);
+        } finally {
+            proxy.stop(0);
+        }
+    }
+}
