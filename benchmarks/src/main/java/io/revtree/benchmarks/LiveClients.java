@@ -26,8 +26,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Measures the time from the start of a commit to the listeners of many clients of one server. Each client has its own connection and
- * threads, and all have one token with limited rights. They share the JVM and its processors with the server, whose store is in memory.
+ * Measures the time from the start of a commit to the listeners of many clients of one server. Each is a watch with its own connection,
+ * and all have one token with limited rights. They share one HTTP client, and the JVM with the server, whose store is in memory.
  */
 @Fork(
         value = 3,

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The options of a client. They are set only on a copy that no other code has seen yet. */
-final class ClientSettings {
+final class ClientSettings implements Cloneable {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
     private static final int HEARTBEAT_SECONDS_MAX = 10;
 
@@ -25,8 +25,7 @@ final class ClientSettings {
     @Nullable
     Path tokenFile;
 
-    @Nullable
-    Path caFile;
+    LiveConnector connector = new LiveConnector(null);
 
     @Nullable
     Path cache;
@@ -57,15 +56,11 @@ final class ClientSettings {
     }
 
     ClientSettings copy() {
-        ClientSettings copy = new ClientSettings(servers);
-        copy.tokenFile = tokenFile;
-        copy.caFile = caFile;
-        copy.cache = cache;
-        copy.timeout = timeout;
-        copy.secrets = secrets;
-        copy.isEffective = isEffective;
-        copy.hasChildren = hasChildren;
-        return copy;
+        try {
+            return (ClientSettings) clone();
+        } catch (CloneNotSupportedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /** Returns the parameters that select a value. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +25,19 @@ import org.slf4j.LoggerFactory;
 public final class Live<M extends Message> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Live.class);
 
+    /** A listener has one task at a time, which bounds the threads. They end by themselves. */
+    private static final Executor CALLS = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            work -> NodeFollower.daemon(work, "revtree-client-listener"));
+
     private final String path;
     private final Consumer<Live<M>> onClose;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-    private final ExecutorService calls;
+
     private final NodeFollower<M> follower;
 
     /** The registration of a listener. */
@@ -41,15 +50,7 @@ public final class Live<M extends Message> implements AutoCloseable {
     Live(ClientSettings settings, String path, Class<M> type, Consumer<Live<M>> onClose) {
         this.path = path;
         this.onClose = onClose;
-        // A listener has one task at a time, which bounds the threads.
-        this.calls = new ThreadPoolExecutor(
-                0,
-                Integer.MAX_VALUE,
-                1,
-                TimeUnit.MINUTES,
-                new SynchronousQueue<>(),
-                work -> NodeFollower.daemon(work, "revtree-client-listener " + path),
-                new ThreadPoolExecutor.DiscardPolicy());
+
         this.follower = new NodeFollower<>(settings, path, type, () -> listeners.forEach(Listener::wake));
         follower.start();
     }
@@ -110,7 +111,7 @@ public final class Live<M extends Message> implements AutoCloseable {
     @Override
     public void close() {
         listeners.clear();
-        calls.shutdown();
+
         follower.stop();
         onClose.accept(this);
     }
@@ -126,7 +127,7 @@ public final class Live<M extends Message> implements AutoCloseable {
 
         void wake() {
             if (wakes.getAndIncrement() == 0) {
-                calls.execute(this::catchUp);
+                CALLS.execute(this::catchUp);
             }
         }
 

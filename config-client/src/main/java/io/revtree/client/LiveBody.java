@@ -1,44 +1,56 @@
 package io.revtree.client;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** The body of a response, with the timeout for reads that the JDK's client lacks. It buffers one delivery. Read by one thread. */
-final class LiveBody extends InputStream implements Flow.Subscriber<List<ByteBuffer>> {
+/** The body of a response, with the timeout for silence that the JDK's client lacks. Its parser runs in that client's thread. */
+final class LiveBody implements Flow.Subscriber<List<ByteBuffer>>, AutoCloseable {
     private final Duration timeout;
+    private final Parser parser;
+    private final Semaphore signal;
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
+    private final AtomicReference<@Nullable IOException> end = new AtomicReference<>();
+    private ByteString unparsed = ByteString.EMPTY;
+    private volatile long heardNanos;
 
-    /** An empty element is the end. A broken connection ends alike, since a frame shows by itself whether it is whole. */
-    private final BlockingQueue<Optional<List<ByteBuffer>>> arrived = new LinkedBlockingQueue<>();
+    interface Parser {
+        /** Consumes the first bytes without blocking, and returns the others. */
+        ByteString parse(ByteString bytes) throws IOException;
+    }
 
-    private Iterator<ByteBuffer> buffers = Collections.emptyIterator();
-    private ByteBuffer current = ByteBuffer.allocate(0);
-
-    LiveBody(Duration timeout) {
+    /** @param signal wakes the thread that {@linkplain #await waits} */
+    LiveBody(Duration timeout, Semaphore signal, Parser parser) {
         this.timeout = timeout;
+        this.signal = signal;
+        this.parser = parser;
     }
 
     @Override
     public void onSubscribe(Flow.Subscription given) {
         subscription.complete(given);
-        given.request(1);
+        given.request(Long.MAX_VALUE);
     }
 
     @Override
-    public void onNext(List<ByteBuffer> delivery) {
-        arrived.add(Optional.of(delivery));
+    public synchronized void onNext(List<ByteBuffer> buffers) {
+        heardNanos = System.nanoTime();
+        try {
+            for (int i = 0; i < buffers.size() && end.get() == null; i++) {
+                unparsed = parser.parse(unparsed.concat(ByteString.copyFrom(buffers.get(i))));
+            }
+        } catch (IOException | RuntimeException | Error e) { // the thread serves other watches too
+            end(e instanceof IOException known ? known : new IOException(e));
+        }
     }
 
     @Override
@@ -48,49 +60,38 @@ final class LiveBody extends InputStream implements Flow.Subscriber<List<ByteBuf
 
     @Override
     public void onComplete() {
-        arrived.add(Optional.empty());
+        end(new IOException("the server has ended the connection"));
     }
 
-    @Override
-    public int read() throws IOException {
-        return awaitBytes() ? Byte.toUnsignedInt(current.get()) : -1;
+    private void end(IOException reason) {
+        end.compareAndSet(null, reason);
+        signal.release();
     }
 
-    @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-        if (length > 0 && !awaitBytes()) {
-            return -1;
-        }
-        int count = Math.min(length, current.remaining());
-        current.get(into, offset, count);
-        return count;
-    }
-
-    private boolean awaitBytes() throws IOException {
-        try {
-            while (!current.hasRemaining()) {
-                if (buffers.hasNext()) {
-                    current = buffers.next();
-                    continue;
-                }
-                var next = arrived.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
-                if (next == null) {
-                    throw new IOException("the server has been silent for " + timeout.toSeconds() + " s");
-                } else if (next.isEmpty()) {
-                    return false;
-                }
-                buffers = next.get().iterator();
-                subscription.join().request(1);
+    /** Waits for the end of the body, and returns its reason. Runs an action after each signal. */
+    IOException await(Runnable action) throws InterruptedException {
+        heardNanos = System.nanoTime();
+        while (end.get() == null) {
+            long leftNanos = heardNanos + timeout.toNanos() - System.nanoTime();
+            if (leftNanos <= 0) {
+                end(new IOException("the server has been silent for " + timeout.toSeconds() + " s"));
+            } else if (signal.tryAcquire(leftNanos, TimeUnit.NANOSECONDS)) {
+                action.run();
             }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
         }
+        return Objects.requireNonNull(end.get());
     }
 
+    synchronized ByteString unparsed() {
+        return unparsed;
+    }
+
+    /** Ends the connection. The parser does not run afterwards. */
     @Override
     public void close() {
+        synchronized (this) {
+            onComplete();
+        }
         var unused = subscription.thenAccept(Flow.Subscription::cancel);
     }
 }

@@ -1,5 +1,6 @@
 package io.revtree.client;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -14,26 +15,39 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
-/** The HTTP client of one watch. It turns every response but a stream of values into an exception that names the remedy. */
-final class LiveConnector implements AutoCloseable {
+/** The HTTP client of the watches that trust the same authorities. It exists while one of them is open. Thread-safe. */
+final class LiveConnector {
     private static final int TEXT_BYTES_MAX = 16 << 10;
     private static final Pattern DETAIL = Pattern.compile("\"detail\":\\s*\"((?:[^\"\\\\]|\\\\.){0,500}+)");
 
-    private final ClientSettings settings;
-    private final HttpClient http;
+    private final @Nullable Path caFile;
+    private @Nullable HttpClient http;
+    private int users;
 
-    LiveConnector(ClientSettings settings) throws IOException {
-        this.settings = settings;
-        // HTTP/2 would use a silent connection again. No task blocks, so the client needs no pool of threads.
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run);
-        this.http = (settings.caFile == null ? builder : builder.sslContext(trusting(settings.caFile))).build();
+    LiveConnector(@Nullable Path caFile) {
+        this.caFile = caFile;
+    }
+
+    synchronized void acquire() {
+        users++;
+    }
+
+    private synchronized HttpClient http() throws IOException {
+        if (http == null) {
+            // HTTP/2 would use a silent connection again. No task blocks, so the client needs no pool of threads.
+            var builder =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run);
+            http = (caFile == null ? builder : builder.sslContext(trusting(caFile))).build();
+        }
+        return http;
     }
 
     private static SSLContext trusting(Path file) throws IOException {
@@ -53,31 +67,40 @@ final class LiveConnector implements AutoCloseable {
         }
     }
 
-    /** Returns the frames of a node. A read fails if the server is silent for too long. */
-    InputStream open(String server, String path) throws IOException, InterruptedException {
+    /** Feeds the frames of a node to a body. Any other response is an exception that names the remedy. */
+    void open(ClientSettings settings, String server, String path, LiveBody frames)
+            throws IOException, InterruptedException {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(settings.uri(server, path)).timeout(settings.timeout);
         if (settings.tokenFile != null) {
             request.header("Authorization", "Bearer " + token(settings.tokenFile));
         }
         try {
-            var response = http.send(request.build(), HttpResponse.BodyHandlers.ofPublisher());
-            LiveBody body = new LiveBody(settings.timeout);
-            response.body().subscribe(body);
+            var response = http().send(request.build(), HttpResponse.BodyHandlers.ofPublisher());
+
             String type = response.headers().firstValue("Content-Type").orElse("no content type");
             if (response.statusCode() == 200 && type.startsWith("application/vnd.revtree.live")) {
-                return body;
+                response.body().subscribe(frames);
+                return;
             }
-            try (body) {
-                byte[] problem = body.readNBytes(type.startsWith("application/problem+json") ? TEXT_BYTES_MAX : 0);
+            try (LiveBody body = new LiveBody(settings.timeout, new Semaphore(0), LiveConnector::bounded)) {
+                response.body().subscribe(body);
+                IOException end = type.startsWith("application/problem+json") ? body.await(() -> {}) : null;
                 throw new IOException(
-                        refusal(response.statusCode(), type, new String(problem, StandardCharsets.UTF_8)));
+                        refusal(response.statusCode(), type, body.unparsed().toStringUtf8()), end);
             }
         } catch (ConnectException | HttpTimeoutException e) {
             throw new IOException("no server answers; check the URL, and that the server runs", e);
         } catch (SSLException e) {
             throw new IOException("TLS has failed (" + e.getMessage() + "); name a private authority with caFile", e);
         }
+    }
+
+    private static ByteString bounded(ByteString text) throws IOException {
+        if (text.size() > TEXT_BYTES_MAX) {
+            throw new IOException("the response is too long");
+        }
+        return text;
     }
 
     private static String token(Path file) throws IOException {
@@ -104,13 +127,15 @@ final class LiveConnector implements AutoCloseable {
         return detail.group(1).replaceAll("\\\\([\"\\\\])", "$1") + " (" + status + ")";
     }
 
-    /** Ends the client's thread. Before Java 21, only the garbage collector can. */
-    @Override
-    public void close() {
-        try {
-            HttpClient.class.getMethod("shutdownNow").invoke(http);
-        } catch (ReflectiveOperationException before21) {
-            // The watch drops its only reference.
+    /** Ends the client's thread after the last watch. Before Java 21, only the garbage collector can. */
+    synchronized void release() {
+        if (--users == 0 && http != null) {
+            try {
+                HttpClient.class.getMethod("shutdownNow").invoke(http);
+            } catch (ReflectiveOperationException before21) {
+                // Dropping the reference is enough.
+            }
+            http = null;
         }
     }
 }

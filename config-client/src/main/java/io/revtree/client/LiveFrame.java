@@ -1,9 +1,8 @@
 package io.revtree.client;
 
 import com.google.protobuf.ByteString;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * One frame of a response; see "Live values" in docs/reference/server.md.
@@ -12,20 +11,29 @@ import java.io.IOException;
  */
 record LiveFrame(char kind, long sequence, ByteString content) {
     static final int BYTES_MAX = 16 << 20;
+    private static final int HEAD_BYTES = 1 + Integer.BYTES;
 
-    static LiveFrame read(DataInputStream in) throws IOException {
-        char kind = (char) in.readUnsignedByte();
-        int length = in.readInt();
-        int header = kind == 'V' ? Long.BYTES : 0;
-        if (length < header || length > BYTES_MAX) {
-            throw new IOException(
-                    "the response is damaged: it has a frame of " + Integer.toUnsignedString(length) + " bytes");
+    interface Handler {
+        void accept(LiveFrame frame) throws IOException;
+    }
+
+    /** Passes on the whole frames at the beginning of some bytes, and returns the rest. */
+    static ByteString parse(ByteString bytes, Handler handler) throws IOException {
+        ByteString rest = bytes;
+        while (rest.size() >= HEAD_BYTES) {
+            ByteBuffer head = rest.substring(0, Math.min(rest.size(), HEAD_BYTES + Long.BYTES))
+                    .asReadOnlyByteBuffer();
+            char kind = (char) head.get();
+            int length = head.getInt();
+            if (length < (kind == 'V' ? Long.BYTES : 0) || length > BYTES_MAX) {
+                throw new IOException("the response is damaged: it has a frame of " + length + " bytes");
+            } else if (rest.size() < HEAD_BYTES + length) {
+                break;
+            }
+            ByteString content = rest.substring(HEAD_BYTES + (kind == 'V' ? Long.BYTES : 0), HEAD_BYTES + length);
+            handler.accept(new LiveFrame(kind, kind == 'V' ? head.getLong() : 0, content));
+            rest = rest.substring(HEAD_BYTES + length);
         }
-        long sequence = header == 0 ? 0 : in.readLong();
-        byte[] content = in.readNBytes(length - header);
-        if (content.length < length - header) {
-            throw new EOFException();
-        }
-        return new LiveFrame(kind, sequence, ByteString.copyFrom(content));
+        return rest;
     }
 }

@@ -2,10 +2,7 @@ package io.revtree.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -14,7 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +43,16 @@ final class NodeFollower<M extends Message> {
     private volatile @Nullable Staleness staleness;
     private volatile boolean isStopped;
 
-    // Used by the thread alone.
+    private final Semaphore signal = new Semaphore(0);
+    private final AtomicReference<@Nullable ReceivedValue> unsaved = new AtomicReference<>();
+
+    // Used by the parser of a response while that is open, and otherwise by the thread.
     private final Map<String, String> faults = new LinkedHashMap<>();
     private @Nullable ReceivedValue held;
     private Instant confirmed = Instant.now();
     private int failedRounds;
+    private ByteString types = ByteString.EMPTY;
+    private boolean hasValue;
 
     NodeFollower(ClientSettings settings, String path, Class<M> type, Runnable onValue) {
         this.settings = settings;
@@ -102,11 +106,12 @@ final class NodeFollower<M extends Message> {
 
     private void run() {
         String end = "the watch is closed";
-        try (LiveConnector connector = new LiveConnector(settings)) {
+        settings.connector.acquire();
+        try {
             readCache();
             while (!isStopped) {
                 for (String server : settings.servers) {
-                    tryServer(connector, server);
+                    tryServer(server);
                 }
                 if (value == null) {
                     end = reasons();
@@ -117,10 +122,11 @@ final class NodeFollower<M extends Message> {
             }
         } catch (InterruptedException e) {
             LOG.debug("the watch of {} ends", path);
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (RuntimeException | Error e) {
             end = described(e);
             LOG.error("the watch of {} has failed", path, e);
         } finally {
+            settings.connector.release();
             staleness = new Staleness(confirmed, end);
             started.countDown();
         }
@@ -144,9 +150,13 @@ final class NodeFollower<M extends Message> {
         }
     }
 
-    private void tryServer(LiveConnector connector, String server) throws InterruptedException {
-        try (InputStream body = connector.open(server, path)) {
-            follow(server, new DataInputStream(body));
+    private void tryServer(String server) throws InterruptedException {
+        types = ByteString.EMPTY;
+        hasValue = false;
+        LiveBody.Parser parser = bytes -> LiveFrame.parse(bytes, frame -> receive(server, frame));
+        try (LiveBody body = new LiveBody(settings.timeout, signal, parser)) {
+            settings.connector.open(settings, server, path, body);
+            throw body.await(this::save);
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             if (isStopped) {
                 throw new InterruptedException();
@@ -156,29 +166,26 @@ final class NodeFollower<M extends Message> {
                 LOG.warn("{} keeps its value of {}: {}: {}", path, confirmed, server, fault);
             }
             staleness = new Staleness(confirmed, reasons());
+        } finally {
+            save();
         }
     }
 
-    private void follow(String server, DataInputStream in) throws IOException {
-        ByteString types = ByteString.EMPTY;
-        boolean hasValue = false;
-        while (!isStopped) {
-            LiveFrame frame = LiveFrame.read(in);
-            if (hasValue) { // only a connection that lasts ends the backoff
-                failedRounds = 0;
+    private void receive(String server, LiveFrame frame) throws IOException {
+        if (hasValue) { // only a connection that lasts ends the backoff
+            failedRounds = 0;
+        }
+        if (frame.kind() == 'T') {
+            types = frame.content();
+        } else if (frame.kind() == 'V') {
+            accept(new ReceivedValue(
+                    server, Instant.now(), frame.sequence(), types, frame.content(), decoder.fingerprint()));
+            hasValue = true;
+        } else if (frame.kind() == 'H') {
+            if (!hasValue) {
+                throw new IOException("the response does not begin with a value");
             }
-            if (frame.kind() == 'T') {
-                types = frame.content();
-            } else if (frame.kind() == 'V') {
-                accept(new ReceivedValue(
-                        server, Instant.now(), frame.sequence(), types, frame.content(), decoder.fingerprint()));
-                hasValue = true;
-            } else if (frame.kind() == 'H') {
-                if (!hasValue) {
-                    throw new IOException("the response does not begin with a value");
-                }
-                confirmed = Instant.now();
-            }
+            confirmed = Instant.now();
         }
     }
 
@@ -195,18 +202,25 @@ final class NodeFollower<M extends Message> {
         staleness = null;
         faults.clear();
         onValue.run();
-        if (cache != null) {
-            try {
-                cache.write(next);
-            } catch (IOException e) {
-                LOG.warn(
-                        "{} is not cached in {}, so a start without a server will lack this value: {}",
-                        path,
-                        cache,
-                        described(e));
-            }
+        if (cache != null || started.getCount() > 0) {
+            unsaved.set(next);
+            signal.release();
         }
-        started.countDown();
+    }
+
+    /** Writes the newest value to the cache, apart from its delivery, which a slow disk must not delay. */
+    private void save() {
+        ReceivedValue next = unsaved.getAndSet(null);
+        if (next != null) {
+            try {
+                if (cache != null) {
+                    cache.write(next);
+                }
+            } catch (IOException e) {
+                LOG.warn("{} is not cached in {}, so a start in an outage lacks it: {}", path, cache, described(e));
+            }
+            started.countDown();
+        }
     }
 
     private void hold(ReceivedValue next) throws IOException {
@@ -222,9 +236,7 @@ final class NodeFollower<M extends Message> {
     }
 
     private static String described(Throwable fault) {
-        if (fault instanceof EOFException) {
-            return "the server has ended the connection";
-        }
+
         return fault.getClass() == IOException.class ? String.valueOf(fault.getMessage()) : fault.toString();
     }
 }

@@ -54,13 +54,13 @@ public final class RevtreeClient implements AutoCloseable {
     }
 
     /**
-     * Trusts the authorities in a file instead of those of the JVM. The file is read when a watch begins.
+     * Trusts the authorities in a file instead of those of the JVM. The file is read when the first watch begins.
      *
      * @param file one or more certificates in PEM
      * @return a client with this option
      */
     public RevtreeClient caFile(Path file) {
-        return with(copy -> copy.caFile = Objects.requireNonNull(file));
+        return with(copy -> copy.connector = new LiveConnector(Objects.requireNonNull(file)));
     }
 
     /**
@@ -146,8 +146,7 @@ public final class RevtreeClient implements AutoCloseable {
      * @param type the class that protoc has generated for the node
      * @param <M> that class
      * @return the value, which is kept current until it or this client is closed
-     * @throws RevtreeClientException if neither a server nor the cache has a value that the class can read, the file of authorities is
-     *     unreadable, or the thread is interrupted
+     * @throws RevtreeClientException if neither a server nor the cache has a value that the class can read, or the thread is interrupted
      * @throws IllegalArgumentException if the class is not a generated one
      * @throws IllegalStateException if the client is closed, or both reveals secrets and has a cache
      */

@@ -11,8 +11,6 @@ import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import io.revtree.client.mall.Shop;
 import io.revtree.client.mall.Tier;
 import io.revtree.client.mall.Till;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -84,8 +84,9 @@ class ClientInputsTest {
                 .putLong(7)
                 .put(value)
                 .array();
-        assertThat(decoded(whole)).isEqualTo(ServedMall.FIRST);
-        for (int round = 0; round < 3_000; round++) {
+
+        for (int round = 0; round < 1_000; round++) {
+            assertThat(decoded(whole)).as("seed %d", SEED).isEqualTo(ServedMall.FIRST);
             Throwable fault = catchThrowable(() -> decoded(damaged(whole)));
             assertThat(fault == null || fault instanceof IOException)
                     .as("seed %d, round %d: %s", SEED, round, fault)
@@ -93,10 +94,17 @@ class ClientInputsTest {
         }
     }
 
-    private Shop decoded(byte[] frames) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(frames));
-        return decoder.decode(
-                received(LiveFrame.read(in).content(), LiveFrame.read(in).content()), null);
+    /** Parses bytes that arrive in random pieces. */
+    private Shop decoded(byte[] bytes) throws IOException {
+        List<LiveFrame> frames = new ArrayList<>();
+        ByteString rest = ByteString.EMPTY;
+        for (int from = 0, count; from < bytes.length; from += count) {
+            count = Math.min(random.nextInt(1, 20), bytes.length - from);
+            rest = LiveFrame.parse(rest.concat(ByteString.copyFrom(bytes, from, count)), frames::add);
+        }
+        return frames.size() < 2
+                ? Shop.getDefaultInstance()
+                : decoder.decode(received(frames.get(0).content(), frames.get(1).content()), null);
     }
 
     @Test

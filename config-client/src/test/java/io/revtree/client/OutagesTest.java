@@ -13,7 +13,6 @@ import io.revtree.client.mall.Shop;
 import io.revtree.client.mall.Till;
 import io.revtree.server.Role;
 import io.revtree.store.tck.FaultyStore;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,6 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -97,11 +99,13 @@ class OutagesTest {
         ClientSettings settings = new ClientSettings(List.of(mall.url()));
         settings.tokenFile = mall.token;
         settings.timeout = Duration.ofSeconds(5);
-        try (LiveConnector connector = new LiveConnector(settings);
-                DataInputStream in = new DataInputStream(connector.open(mall.url(), SHOP))) {
+        BlockingQueue<LiveFrame> frames = new LinkedBlockingQueue<>();
+        try (LiveBody body =
+                new LiveBody(settings.timeout, new Semaphore(0), bytes -> LiveFrame.parse(bytes, frames::add))) {
+            settings.connector.open(settings, mall.url(), SHOP, body);
             mall.set("/defaults", "owner", "b");
             for (char kind : new char[] {'T', 'V', 'H', 'H'}) {
-                assertThat(LiveFrame.read(in).kind()).isEqualTo(kind);
+                assertThat(frames.take().kind()).isEqualTo(kind);
             }
         }
     }
