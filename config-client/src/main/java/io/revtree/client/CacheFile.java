@@ -40,13 +40,9 @@ final class CacheFile {
                 throw new IOException("it is damaged, or belongs to another watch");
             }
             CodedInputStream in = content.newCodedInput();
-            return new ReceivedValue(
-                    in.readString(),
-                    Instant.ofEpochMilli(in.readInt64()),
-                    in.readInt64(),
-                    in.readBytes(),
-                    in.readBytes(),
-                    in.readBytes());
+            String server = in.readString();
+            Instant time = Instant.ofEpochMilli(in.readInt64());
+            return new ReceivedValue(server, time, in.readInt64(), in.readBytes(), in.readBytes(), in.readBytes());
         }
     }
 

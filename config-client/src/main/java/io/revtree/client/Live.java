@@ -7,9 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +23,9 @@ import org.slf4j.LoggerFactory;
 public final class Live<M extends Message> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Live.class);
 
-    /** A listener has one task at a time, which bounds the threads. They end by themselves. */
-    private static final Executor CALLS = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            1,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            work -> NodeFollower.daemon(work, "revtree-client-listener"));
+    /** A listener has one task at a time, which bounds the threads. Idle ones end after a minute. */
+    private static final Executor CALLS =
+            Executors.newCachedThreadPool(work -> NodeFollower.daemon(work, "revtree-client-listener"));
 
     private final String path;
     private final Consumer<Live<M>> onClose;

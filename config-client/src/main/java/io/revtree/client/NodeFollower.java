@@ -15,7 +15,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +113,7 @@ final class NodeFollower<M extends Message> {
                     tryServer(server);
                 }
                 if (value == null) {
-                    end = reasons();
+                    end = String.join(" | ", faults.values());
                     return;
                 }
                 started.countDown();
@@ -139,14 +138,13 @@ final class NodeFollower<M extends Message> {
     }
 
     private void readCache() {
-        if (cache != null) {
-            try {
+        try {
+            if (cache != null) {
                 hold(cache.read());
-            } catch (IOException e) {
-                faults.put(
-                        "the cache " + cache,
-                        e instanceof NoSuchFileException ? "it does not exist yet" : described(e));
             }
+        } catch (IOException e) {
+            String fault = e instanceof NoSuchFileException ? "it does not exist yet" : described(e);
+            faults.put("cache", "the cache " + cache + ": " + fault);
         }
     }
 
@@ -161,11 +159,11 @@ final class NodeFollower<M extends Message> {
             if (isStopped) {
                 throw new InterruptedException();
             }
-            String fault = described(e);
+            String fault = server + ": " + described(e);
             if (!fault.equals(faults.put(server, fault)) && value != null) {
-                LOG.warn("{} keeps its value of {}: {}: {}", path, confirmed, server, fault);
+                LOG.warn("{} keeps its value of {}: {}", path, confirmed, fault);
             }
-            staleness = new Staleness(confirmed, reasons());
+            staleness = new Staleness(confirmed, String.join(" | ", faults.values()));
         } finally {
             save();
         }
@@ -181,11 +179,10 @@ final class NodeFollower<M extends Message> {
             accept(new ReceivedValue(
                     server, Instant.now(), frame.sequence(), types, frame.content(), decoder.fingerprint()));
             hasValue = true;
-        } else if (frame.kind() == 'H') {
-            if (!hasValue) {
-                throw new IOException("the response does not begin with a value");
-            }
+        } else if (frame.kind() == 'H' && hasValue) {
             confirmed = Instant.now();
+        } else if (frame.kind() == 'H') {
+            throw new IOException("the response does not begin with a value");
         }
     }
 
@@ -227,12 +224,6 @@ final class NodeFollower<M extends Message> {
         value = decoder.decode(next, held);
         held = next;
         confirmed = next.time();
-    }
-
-    private String reasons() {
-        return faults.entrySet().stream()
-                .map(each -> each.getKey() + ": " + each.getValue())
-                .collect(Collectors.joining(" | "));
     }
 
     private static String described(Throwable fault) {

@@ -2,7 +2,6 @@ package io.revtree.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
@@ -23,8 +22,10 @@ import java.util.Set;
  * differ, and either side may have further fields.
  */
 final class TypeFit {
+    private static final String WELL_KNOWN = "google.protobuf.";
+
     private final Map<String, DescriptorProto> messages = new HashMap<>();
-    private final Map<String, EnumDescriptorProto> enums = new HashMap<>();
+    private final Map<String, List<EnumValueDescriptorProto>> enums = new HashMap<>();
     private final Set<List<Object>> visited = new HashSet<>();
 
     /** The number of migrations that have converted each field of the class that the tree has. */
@@ -37,7 +38,7 @@ final class TypeFit {
             throw new IOException("the response is damaged: it has a value without types");
         }
         file.getMessageTypeList().forEach(type -> messages.put(type.getName(), type));
-        file.getEnumTypeList().forEach(type -> enums.put(type.getName(), type));
+        file.getEnumTypeList().forEach(type -> enums.put(type.getName(), type.getValueList()));
         DescriptorProto stored = file.getMessageType(0);
         if (!("." + stored.getName()).endsWith("." + own.getName()) && !isRenamed(own, stored)) {
             throw new IOException("the node is a " + stored.getName() + ", not a " + own.getFullName()
@@ -84,9 +85,7 @@ final class TypeFit {
         conversions.merge(field, count, Math::max);
         DescriptorProto message = messages.get(stored.getTypeName()); // absent for children that are not read
         if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
-            for (EnumValueDescriptorProto other : enums.getOrDefault(
-                            stored.getTypeName(), EnumDescriptorProto.getDefaultInstance())
-                    .getValueList()) {
+            for (EnumValueDescriptorProto other : enums.getOrDefault(stored.getTypeName(), List.of())) {
                 EnumValueDescriptor value = field.getEnumType().findValueByName(other.getName());
                 if (value != null && value.getNumber() != other.getNumber()) {
                     throw misfit(field, "has another number for " + value.getName() + " in the tree");
@@ -94,18 +93,14 @@ final class TypeFit {
             }
         } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && message != null) {
             // A conversion to or from free JSON can lead to a message whose numbers happen to fit.
-            if (isWellKnown(message.getName())
-                    != isWellKnown(field.getMessageType().getFullName())) {
+            Descriptor own = field.getMessageType();
+            if (message.getName().startsWith(WELL_KNOWN) != own.getFullName().startsWith(WELL_KNOWN)) {
                 throw misfit(field, "has another type in the tree");
             }
-            if (visited.add(List.of(field.getMessageType(), message.getName()))) {
-                compare(field.getMessageType(), message);
+            if (visited.add(List.of(own, message.getName()))) {
+                compare(own, message);
             }
         }
-    }
-
-    private static boolean isWellKnown(String message) {
-        return message.startsWith("google.protobuf.");
     }
 
     /** Refuses values that a migration has mapped since an earlier value, although their types still fit. */
