@@ -62,6 +62,7 @@ class ShellParityTest {
             "rules",
             "secrets",
             "effective",
+            "inventory",
             "reconcilers",
             "folders",
             "proposing",
@@ -177,6 +178,13 @@ class ShellParityTest {
         stage = STAGES.nextWithHeirs();
         caller = "ada";
         run("effective");
+    }
+
+    @Test
+    void bothShellsPrintTheSameInventory() throws IOException {
+        stage = STAGES.nextWithHeirs();
+        caller = "ada";
+        run("inventory");
     }
 
     @Test

@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
             "  revtree find '/devices/*' 'vlan>100' 'id~^olt-' --format csv --columns id,vlan,labels.site",
             "  revtree find '/devices/*/ports/*' label=null",
             "  revtree find '/listeners/*' 'routes[*].cluster=web'",
+            "  revtree find '/hosts/*' --format ansible --group-by groups",
             "  revtree find --text 07-11 /devices"
         })
 public final class FindCommand extends RevealingCommand {
@@ -71,8 +72,9 @@ public final class FindCommand extends RevealingCommand {
 
     @Option(
             names = "--format",
-            paramLabel = "csv",
-            description = "Print a table with one node a row, which import reads.")
+            paramLabel = "csv|ansible",
+            description =
+                    "csv prints a table with one node a row, which import reads. ansible prints a dynamic inventory, with effective and native values.")
     private @Nullable String format;
 
     @Option(
@@ -84,11 +86,35 @@ public final class FindCommand extends RevealingCommand {
                     "The fields of the table, or _path; by default the key or the path, and all fields with values except secrets.")
     private List<String> columns = List.of();
 
+    @Option(
+            names = "--group-by",
+            paramLabel = "FIELD",
+            description = "With --format ansible: each value of this field is a group of the host. It can be repeated.")
+    private List<String> groupBy = List.of();
+
+    @Option(
+            names = "--templates",
+            description =
+                    "With --format ansible: let Ansible evaluate stored texts, so that their writers can run code on the controller.")
+    private boolean allowsTemplates;
+
+    private boolean isInventory() {
+        return "ansible".equalsIgnoreCase(format);
+    }
+
+    @Override
+    boolean impliesEffective() {
+        return isInventory();
+    }
+
     @Override
     void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
-        boolean isTable = format != null || !columns.isEmpty();
-        if (isTable && (text != null || (format != null && !format.equalsIgnoreCase("csv")))) {
-            throw usage("the only format is csv, for a PATTERN without --text");
+        boolean isTable = format == null ? !columns.isEmpty() : format.equalsIgnoreCase("csv");
+        if (isTable || isInventory() ? text != null : format != null) {
+            throw usage("the formats are csv and ansible, for a PATTERN without --text");
+        }
+        if (isInventory() ? !columns.isEmpty() : allowsTemplates || !groupBy.isEmpty()) {
+            throw usage("--columns needs --format csv, and --group-by and --templates need --format ansible");
         }
         if ((isNative() || reveals()) && text != null) {
             throw usage("--text prints no nodes; leave out --native and --reveal");
@@ -105,6 +131,16 @@ public final class FindCommand extends RevealingCommand {
             throw usage("give a PATTERN such as '/**', or --text TEXT");
         }
         Search search = new Search(pattern, arguments, null);
+        if (isInventory()) {
+            AnsibleInventory inventory = new AnsibleInventory(
+                    state, tree.service().nativeCodec(0), groupBy, new AnsibleValues(allowsTemplates, reveals()));
+            try (Stream<FoundNode> nodes = state.find(search)) {
+                nodes.forEach(
+                        node -> inventory.add(node.path(), reveals() ? content.get(node.path(), 0) : node.message()));
+            }
+            inventory.print(out, this::note);
+            return;
+        }
         if (!isEffective()) {
             EffectiveOption.noteConditions(state.schema(), pattern, arguments, this::note);
         }

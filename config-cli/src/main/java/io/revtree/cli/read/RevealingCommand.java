@@ -41,6 +41,11 @@ abstract class RevealingCommand extends ReadCommand {
         return effective.isGiven();
     }
 
+    /** Returns whether the output would be wrong without inherited values. */
+    boolean impliesEffective() {
+        return false;
+    }
+
     final boolean reveals() {
         return reveals;
     }
@@ -64,7 +69,7 @@ abstract class RevealingCommand extends ReadCommand {
 
     @Override
     final void read(TreeConnection tree, TreeState own, Output out) {
-        TreeState state = effective.of(own);
+        TreeState state = impliesEffective() && !own.schema().layers().isEmpty() ? own.effective() : effective.of(own);
         if (!reveals) {
             AtomicBoolean isUnusable = new AtomicBoolean();
             print(

@@ -1,0 +1,128 @@
+package io.revtree.cli.read;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.revtree.ConfigPath;
+import io.revtree.FieldPath;
+import io.revtree.Schema;
+import io.revtree.cli.terminal.Output;
+import io.revtree.internal.proto.json.JsonCodec;
+import io.revtree.internal.proto.value.NestedValue;
+import io.revtree.service.TreeState;
+import io.revtree.service.value.NodeValues;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The answer of an inventory script to Ansible's {@code --list}. It keeps the text of all hosts until it is printed, so that a refusal
+ * leaves no partial inventory. Not thread-safe.
+ */
+final class AnsibleInventory {
+    private final TreeState state;
+    private final JsonCodec codec;
+    private final List<FieldPath> groupBy;
+    private final AnsibleValues values;
+    private final Map<String, String> pathsByHost = new HashMap<>();
+    private final List<String> hostLines = new ArrayList<>();
+    private final Set<String> allHosts = new LinkedHashSet<>();
+    private final Map<String, Set<String>> hostsByGroup = new TreeMap<>(Map.of("all", allHosts));
+    private final Set<FieldDescriptor> seenFields = new HashSet<>();
+
+    AnsibleInventory(TreeState state, JsonCodec codec, List<String> groupBy, AnsibleValues values) {
+        this.state = state;
+        this.codec = codec;
+        this.groupBy = groupBy.stream().map(NodeValues::path).toList();
+        this.values = values;
+    }
+
+    /** Adds a node as the host that the end of its path names. */
+    void add(String path, Message node) {
+        if (path.equals("/") || !(codec.element(node) instanceof JsonObject members)) {
+            throw AnsibleValues.refusal(path, "this node cannot be a host; give a pattern such as '/hosts/*'");
+        }
+        String host = AnsibleValues.name(path, ConfigPath.decode(path.substring(path.lastIndexOf('/') + 1), path));
+        String other = pathsByHost.putIfAbsent(host, path);
+        if (other != null) {
+            throw AnsibleValues.refusal(
+                    path,
+                    other + " has the same name, so Ansible would see one host; rename one, or narrow the pattern");
+        }
+        hostLines.add(new JsonPrimitive(host) + ":" + values.variables(path, members));
+        allHosts.add(host);
+        for (FieldPath field : groupBy) {
+            NestedValue value = NodeValues.own(NodeValues.of(state.schema(), node), field);
+            join(host, path + " " + field, value.orDefault().element(codec));
+            if (value.value() != null && value.field() != null) {
+                addEmptyGroups(value.field());
+            }
+        }
+    }
+
+    private void join(String host, String place, JsonElement groups) {
+        if (groups instanceof JsonArray list) {
+            list.forEach(group -> join(host, place, group));
+        } else if (groups.isJsonObject()) {
+            throw AnsibleValues.refusal(
+                    place, "an object cannot name a group; give --group-by a single value or a list of them");
+        } else if (groups instanceof JsonPrimitive name && !name.getAsString().isEmpty()) {
+            group(place, values.unsealed(place, name).getAsString()).add(host);
+        }
+    }
+
+    /**
+     * Adds all layers that a field could name, since {@code groups['spare']} fails in a template unless that group exists. The caller has read
+     * one of these layers, and so may list their container.
+     */
+    private void addEmptyGroups(FieldDescriptor field) {
+        Schema schema = state.schema();
+        if (!seenFields.add(field)
+                || !schema.layers()
+                        .getOrDefault(field.getContainingType().getFullName(), List.of())
+                        .contains(field.getName())) {
+            return;
+        }
+        String container = schema.references().getOrDefault(field.getFullName(), "");
+        if (container.startsWith("/")) {
+            try (Stream<String> keys = state.keys(container)) {
+                keys.forEach(key -> group(container + "/" + key, ConfigPath.decode(key, key)));
+            }
+        }
+    }
+
+    private Set<String> group(String place, String name) {
+        if (name.equals("_meta")) {
+            throw AnsibleValues.refusal(place, "Ansible reserves the name _meta; rename this group");
+        }
+        return hostsByGroup.computeIfAbsent(AnsibleValues.name(place, name), absent -> new LinkedHashSet<>());
+    }
+
+    /** Prints one JSON object, with a line for each group and each host. */
+    void print(Output out, Consumer<String> note) {
+        if (allHosts.isEmpty()) {
+            note.accept("no node matches, so the inventory has no hosts");
+        }
+        out.line("{");
+        hostsByGroup.forEach((group, hosts) -> {
+            JsonArray names = new JsonArray();
+            hosts.forEach(names::add);
+            out.line(new JsonPrimitive(group) + ":{\"hosts\":" + names + "},");
+        });
+        out.line("\"_meta\":{\"hostvars\":{");
+        for (int i = 0; i < hostLines.size(); i++) {
+            out.line(hostLines.get(i) + (i + 1 < hostLines.size() ? "," : ""));
+        }
+        out.line("}}}");
+    }
+}
