@@ -120,8 +120,9 @@ part_style() {
     cd "$work/style" || return
     renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
-    shellcheck verify .ci/{run,*.sh,build-release,check-page,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
-        benchmarks/{run,compare,dogma,build.sh} dist/deploy/{ready,revtree} || status=1
+    .ci/check-python || status=1
+    shellcheck verify .ci/{run,*.sh,build-release,check-page,check-python,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+        benchmarks/{run,compare,dogma,build.sh} dist/deploy/{ready,revtree} dist/ansible/inventory || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
         actionlint || status=1

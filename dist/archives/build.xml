@@ -6,7 +6,16 @@
   <property name="checkout" location="../.."/>
   <property name="all.jar" location="${checkout}/config-cli/target/revtree.jar"/>
   <property name="name" value="revtree-${project.version}"/>
-  <property name="image.scripts" value="dist/deploy/revtree dist/deploy/ready"/>
+  <selector id="scripts">
+    <or>
+      <filename regex="^dist.deploy.(revtree|ready)$"/>
+      <and>
+        <filename name="share/**"/>
+        <type type="file"/>
+        <containsregexp expression="^#!/"/>
+      </and>
+    </or>
+  </selector>
   <property name="stage" location="${project.build.directory}/stage"/>
 
   <!-- All files get the time of the build's jars, so that the same sources give the same archives. -->
@@ -26,6 +35,9 @@
     <copy todir="${stage}/common">
       <fileset dir="${checkout}" includes="LICENSE *.md docs/** examples/** dist/deploy/** integration-tests/releases/README.md"
                excludes="**/target/**"/>
+    </copy>
+    <copy todir="${stage}/common/share/ansible">
+      <fileset dir="${checkout}/dist/ansible" excludes="**/__pycache__/**"/>
     </copy>
     <replace file="${stage}/common/dist/deploy/Dockerfile" token="COPY config-cli/target/revtree.jar" value="COPY lib"
              failOnNoReplacements="true"/>
@@ -113,8 +125,13 @@
         <tar destfile="${project.build.directory}/${name}-@{platform}.tar.gz" compression="gzip" longfile="posix">
           <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="bin/revtree lib/protoc" filemode="755"/>
           <tarfileset dir="${stage}/@{platform}" prefix="${name}" includes="lib/launch.sh lib/native.jar"/>
-          <tarfileset dir="${stage}/common" prefix="${name}" includes="${image.scripts}" filemode="755"/>
-          <tarfileset dir="${stage}/common" prefix="${name}" excludes="${image.scripts}">
+          <tarfileset dir="${stage}/common" prefix="${name}" filemode="755">
+            <selector refid="scripts"/>
+          </tarfileset>
+          <tarfileset dir="${stage}/common" prefix="${name}">
+            <not>
+              <selector refid="scripts"/>
+            </not>
             <type type="file"/>
           </tarfileset>
         </tar>

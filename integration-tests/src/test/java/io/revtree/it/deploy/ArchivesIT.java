@@ -70,6 +70,7 @@ class ArchivesIT {
                         "completions/revtree.bash",
                         "completions/revtree.fish",
                         "completions/_revtree",
+                        "share/ansible/ansible.cfg",
                         "licenses/NOTICE",
                         "licenses/THIRD-PARTY.txt",
                         "licenses/THIRD-PARTY-LICENSES.txt",
@@ -90,6 +91,14 @@ class ArchivesIT {
                         .exists());
         assertThat(home.resolve("dist/deploy/revtree")).isExecutable();
         assertThat(home.resolve("dist/deploy/ready")).isExecutable();
+    }
+
+    @Test
+    void theScriptsForAnsibleAreExecutable() throws Exception {
+        Path scripts = Installation.unpack(folder).home().resolve("share/ansible");
+
+        assertThat(scripts.resolve("convert")).isExecutable();
+        assertThat(scripts.resolve("inventory")).isExecutable();
     }
 
     private static List<String> nativeCode(Path jar) throws IOException {
