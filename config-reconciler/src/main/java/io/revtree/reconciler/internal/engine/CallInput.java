@@ -29,7 +29,11 @@ public record CallInput(JsonCodec codec, List<String> shared, Predicate<String> 
     /** Returns the input for a target, given the view in which each path is read. */
     public JsonObject of(Target<Message> target, Function<String, ConfigView> views) {
         boolean isNative = target instanceof AssignedTarget<?> assigned && assigned.isNative();
-        return (isNative ? with(codec.nativeForm()) : this).write(target, views);
+        JsonObject input = (isNative ? with(codec.nativeForm()) : this).write(target, views);
+        if (isNative) {
+            input.addProperty("native", true);
+        }
+        return input;
     }
 
     private CallInput with(JsonCodec other) {

@@ -1,0 +1,244 @@
+package io.revtree.cli;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterEach;
+import java.util.List;
+import java.nio.file.Files;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Objects;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetSocketAddress;
+import java.net.Socket;
+
+/** Runs the driver for Ansible with real playbooks, under a reconciler or with the input of one call. */
+@Tag("ci")
+@Timeout(300)
+class AnsibleDriverTest extends AnsibleLab {
+
+    private static final String CALL = """
+            {"path": "/hosts/h1", "wanted": {"groups": ["web"], "role": "edge", "motd": "{{ 6*7 }}", "raw": {"__ansible_unsafe": "{{ 1 }}"}},
+             "applied": null, "removed": false, "attempt": 1, "reads": {}, "native": true}""";
+
+    /** A bound port that does not listen refuses each connection. */
+    private final Socket closedPort = new Socket();
+
+    @BeforeEach
+    void configureAnsible() throws IOException {
+        closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
+        cli.file("ansible.cfg", """
+                [defaults]
+                transport = local
+                interpreter_python = /usr/bin/python3
+                gathering = explicit
+                inventory = old.ini
+                log_path = ansible.log
+                fact_caching = jsonfile
+                fact_caching_connection = facts
+                callbacks_enabled = tree
+                retry_files_enabled = true
+                keep_remote_files = true
+                [diff]
+                always = true
+                """);
+        cli.file("old.ini", "[web]\nh1 mtu=1\nold");
+        cli.file("group_vars/web.yml", "mtu: 2\nstale: true");
+        cli.file("host_vars/h1.yml", "mtu: 3");
+    }
+
+    @AfterEach
+    void awaitCleaners() throws IOException {
+        closedPort.close();
+        RunningCommand.await(() -> Objects.requireNonNull(folder.toFile().list((in, name) -> name.startsWith("revtree-ansible-"))).length == 0,
+                () -> "the scratch folders are deleted");
+    }
+
+    /** Writes a playbook, in which OFF stands for the variables of a host that is switched off. */
+    private void playbook(String plays) {
+        cli.file("site.yml", plays.replace("OFF", "{ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_ssh_args: -F none, ansible_port: " + closedPort.getLocalPort() + "}"));
+    }
+
+    private void tasks(String... tasks) {
+        playbook("- hosts: web\n  tasks: [" + String.join(",\n    ", tasks) + "]");
+    }
+
+    private void template(String text) {
+        cli.file("site.j2", text);
+        tasks("{name: Write, template: {src: site.j2, dest: './{{ inventory_hostname }}.conf'}}");
+    }
+
+    private ProgramRun call(String input, String options, int code) throws Exception {
+        cli.file("call", input);
+        ProgramRun run = ProgramRun.of(folder, List.of("sh", "-c", "\"$0\" site.yml " + options + " <call", SCRIPTS + "/driver"), environment());
+        assertThat(run.code()).as(run.err()).isEqualTo(code);
+        return run;
+    }
+
+    /** Starts the reconciler of the manual, with other options in the place of --native. */
+    private RunningCommand reconcile(String options) throws IOException {
+        String push = program("push.sh", example("ansible-driver.md", 0).replace("exec", "cd; exec"));
+        return cli.start(ShownCommand.arguments("$ " + example("ansible-driver.md", 1).strip()
+                .replace("./push.sh", push).replace("--native", options + " --key-file " + key())));
+    }
+
+    private String status() {
+        return cli.run("status", "--pending").out();
+    }
+
+    private void assertNoFileHasTheSecret() throws Exception {
+        awaitCleaners();
+        assertThat(ProgramRun.of(folder, List.of("grep", "-rl", "--exclude=*.conf", SECRET, "."), Map.of()).out()).isEmpty();
+        assertThat(folder).isDirectoryNotContaining("glob:**{.retry,.log,/facts}");
+    }
+
+    @Test
+    void hostsGetTheValuesOfTheTreeAloneAndAnEditByHandIsDrift() throws Exception {
+        template("{{ mtu }} {{ enabled }} {{ spare }} {{ counter + 2 }} {{ motd }} {{ password }} {{ stale is defined }}");
+
+        try (RunningCommand push = reconcile("--native --observe-every 1s")) {
+            push.await(() -> status().contains("2 of 2 applied"));
+            assertThat(folder.resolve("h1.conf")).hasContent("1500 False 0 9007199254740995 {{ 6*7 }} " + SECRET + " False");
+            cli.file("h2.conf", "by hand");
+            push.await(() -> status().contains("would change: task 'Write' (site.yml:2) on h2"));
+            assertThat(status()).doesNotContain("by hand", "/hosts/h1");
+        }
+
+        assertThat(folder.resolve("h2.conf")).hasContent("by hand");
+        assertThat(folder.resolve("old.conf")).doesNotExist();
+        assertNoFileHasTheSecret();
+    }
+
+    @Test
+    void theStatusNamesTheFailedTaskWithoutItsSecretAndTheAbsentHost() throws Exception {
+        playbook("""
+                - {hosts: h2, vars: OFF, gather_facts: true}
+                - hosts: h1
+                  tasks:
+                    - set_fact: {kept: '{{ password }}', cacheable: true}
+                    - {name: 'Log in {{ password | hash }}', fail: {msg: '{{ item }} is wrong'}, loop: ['{{ password }}']}
+                """);
+
+        try (RunningCommand push = reconcile("--native --backoff 1h,1h")) {
+            push.await(() -> status().contains("is wrong") && status().contains("1 absent"));
+            assertThat(status()).contains("task 'Log in {{ password | hash }}' (site.yml:5) on h1 failed: [secret] is wrong");
+        }
+
+        assertNoFileHasTheSecret();
+    }
+
+    @Test
+    void aKilledCallLeavesNeitherProcessesNorSecrets() throws Exception {
+        cli.file("hang", "echo $$ >pid.new; mv pid.new pid; exec sleep 600");
+        tasks("{copy: {content: '{{ password }}', dest: ./h1.conf, validate: 'sh hang %s'}}");
+        revtree("rm", "/hosts/h2");
+        List<ProcessHandle> family;
+
+        try (RunningCommand push = reconcile("--native")) {
+            push.await(() -> Files.exists(folder.resolve("pid")));
+            family = ProcessHandle.current().descendants().toList();
+            assertThat(family).noneMatch(each -> each.info().commandLine().orElse("").contains(SECRET));
+        }
+
+        long hung = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+        assertNoFileHasTheSecret();
+        RunningCommand.await(() -> ProcessHandle.of(hung).flatMap(each -> each.info().command()).isEmpty(), family::toString);
+    }
+
+    @Test
+    void aReconcilerWithoutTheNativeFormIsRefused() throws Exception {
+        try (RunningCommand push = reconcile("--no-native")) {
+            push.await(() -> status().contains("exit code 65: start the reconciler with --native"));
+        }
+    }
+
+    @Test
+    void aCallThatReadsTheContainerSeesAllHostsAndConfiguresOne() throws Exception {
+        tasks("{shell: {cmd: 'cat >>{{ inventory_hostname }}.conf', stdin: '{% for h in groups.web %}{{ hostvars[h].motd }};{% endfor %}'}}");
+
+        try (RunningCommand push = reconcile("--native --read /hosts")) {
+            push.await(() -> status().contains("2 of 2 applied"));
+        }
+
+        assertThat(folder.resolve("h2.conf")).hasContent("{{ 6*7 }};hello;");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"groups.db | default([])", "hostvars | list", "hostvars.h2.mtu | default(1)", "hostvars.h1.groups.web", "ansible_play_hosts"})
+    void aTemplateThatNeedsOtherHostsWritesNoFile(String expression) throws Exception {
+        template("x {{ " + expression + " }}");
+
+        assertThat(call(CALL, "", 2).err()).containsAnyOf("--read", "has only one host");
+        assertThat(folder.resolve("h1.conf")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            69 | --absent-exit 69   | {hosts: web, vars: OFF, tasks: [debug: , group_by: key=x, ping: ]}
+            69 | Connection refused | {hosts: web, vars: OFF, ignore_unreachable: true, tasks: [ping: , debug: ]}
+            69 | not reached        | {hosts: localhost, tasks: [ping: ]}, {hosts: web, vars: OFF, tasks: [ping: ]}
+            2  | in the middle      | {hosts: localhost, tasks: [raw: echo]}, {hosts: web, vars: OFF, tasks: [ping: ]}
+            2  | in the middle      | {hosts: web, tasks: [ping: , {ping: , vars: OFF}]}
+            2  | in the middle      | {hosts: web, ignore_unreachable: true, tasks: [ping: , {ping: , vars: OFF, loop: [1]}]}
+            2  | on localhost       | {hosts: web, tasks: [{ping: , delegate_to: localhost, vars: OFF}]}
+            2  | --read             | {hosts: web, tasks: [{ping: , delegate_to: h2}]}
+            2  | --read             | {hosts: "web[0]", tasks: [ping: ]}
+            2  | no_log             | {hosts: web, tasks: [{fail: , no_log: true}]}
+            2  | no_such_module     | {hosts: web, tasks: [no_such_module: ]}
+            2  | missing.yml        | {hosts: web, tasks: [include_tasks: missing.yml]}
+            65 | has no task for h1 | {hosts: db, tasks: [ping: ]}, {hosts: localhost, tasks: [debug: ]}
+            0  | ''                 | {hosts: web, tasks: [{fail: , ignore_errors: true}, {block: [fail: ], rescue: [debug: ]}]}
+            0  | ''                 | {hosts: web, gather_facts: true, tasks: [meta: refresh_inventory, {ping: , delegate_to: localhost, run_once: true}]}
+            """)
+    void theExitCodeTellsHowFarThePlaybookCame(int code, String message, String plays) throws Exception {
+        playbook("[" + plays + "]");
+
+        assertThat(call(CALL, "", code).err()).contains(message);
+    }
+
+    @Test
+    void aHostThatItsFirstCommandCutsOffIsNotAbsent() throws Exception {
+        String ssh = program("cutting-ssh", "#!/bin/sh\ncase $* in *cut-the-line*) exit 255;; esac");
+        tasks("{raw: cut-the-line, vars: {ansible_connection: ssh, ansible_ssh_executable: " + ssh + "}}");
+
+        assertThat(call(CALL, "", 2).err()).contains("in the middle");
+    }
+
+    @Test
+    void optionsAddGroupsAndTemplates() throws Exception {
+        cli.file("part.j2", "{{ hostvars[inventory_hostname].role }}");
+        template("{{ motd }} {{ raw }} {{ group_names | join(',') }} {{ extra }} {% include 'part.j2' %}");
+
+        call(CALL, "--templates -e extra=1 --group-by role", 0);
+
+        assertThat(folder.resolve("h1.conf")).hasContent("42 {{ 1 }} edge,web 1 edge");
+    }
+
+    @Test
+    void onlyARemovalThatIsNotAMoveRunsThePlaybookForRemovals() throws Exception {
+        template("{{ role }}");
+        String removal = CALL.replace("\"wanted\"", "\"wanted\": null, \"tried\"").replace("false", "true");
+
+        call(removal, "", 0);
+        call(removal.replace("\"reads\"", "\"moved_to\": \"/hosts/h3\", \"reads\""), "--on-removal site.yml", 0);
+        assertThat(folder.resolve("h1.conf")).doesNotExist();
+        call(removal, "--on-removal site.yml", 0);
+        assertThat(folder.resolve("h1.conf")).hasContent("edge");
+    }
+
+    @Test
+    void badInputIsNeitherDriftNorEvaluated() throws Exception {
+        template("x");
+
+        call("{", "", 2);
+        assertThat(call(CALL, "--check", 2).err()).contains("leave out");
+        assertThat(call(CALL.replace("h1", "%7B%7B1%7D%7D"), "", 65).err()).contains("would evaluate the name '{{1}}'");
+        assertThat(call(CALL.replace("{},", "{\"/hosts\": [{\"id\": \"h1\"}]},"), "", 65).err()).contains("--key");
+    }
+}

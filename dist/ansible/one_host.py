@@ -1,0 +1,125 @@
+"""A run of ansible-playbook for one host, inside this process, so that the host's variables need no file and no argument."""
+
+import functools
+import mmap
+import os
+from typing import Any, Callable, NoReturn
+
+from tree_inventory import as_template
+
+UNTRIED, MISSED, REACHED = range(3)
+NEEDS_FLEET = "needs the other hosts, which this call lacks; start the reconciler with --read and the container of the hosts"
+PLAY_HOSTS = ("ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch", "play_hosts")
+
+
+def around(owner: type, method: str, wrapper: Callable[..., Any]) -> None:
+    """Replaces a method of Ansible by a function that gets the original first. It fails if a version lacks the method."""
+    original = getattr(owner, method)
+    setattr(owner, method, lambda self, *args, **named: wrapper(functools.partial(original, self), self, *args, **named))
+
+
+def refuse_partial_views(has_fleet: bool) -> None:
+    """Makes a task fail where it would take the one host of this call for the whole fleet."""
+    from ansible.errors import AnsibleError
+    from ansible.inventory.manager import InventoryManager
+    from ansible.vars.hostvars import HostVars
+    from ansible.vars.manager import VariableManager
+
+    def refuse(subject: str) -> NoReturn:
+        raise AnsibleError(f"{subject} {NEEDS_FLEET}")
+
+    reasons = dict.fromkeys(PLAY_HOSTS, "has only one host in a driver; use groups")
+    if not has_fleet:
+        reasons["groups"] = NEEDS_FLEET
+        around(HostVars, "__iter__", lambda *_: refuse("hostvars"))
+        around(HostVars, "__len__", lambda *_: refuse("hostvars"))
+        around(InventoryManager, "get_host", lambda get, _, name: get(name) or refuse(f"the reference to {name}"))
+        around(InventoryManager, "_apply_subscript", lambda _, __, hosts, index: refuse("a pattern with an index") if index else hosts)
+
+    def get_vars(original: Any, _: Any, *args: Any, **named: Any) -> Any:
+        found = original(*args, **named)
+        for scope in found, found.get("vars", {}):
+            for name in reasons.keys() & scope.keys():
+                # Unlike an undefined variable, this error passes through the filter default.
+                scope[name] = as_template(f"{{{{ undef() | mandatory('{name} {reasons[name]}') }}}}")
+        return found
+
+    around(VariableManager, "get_vars", get_vars)
+
+
+class HostRun:
+    """One run and its results. It replaces methods of Ansible, so a process makes only one."""
+
+    def __init__(self, host: str, scratch: str) -> None:
+        self.host = host
+        self.scratch = scratch
+        self.has_tasks = False
+        self.changed: list[str] = []
+        self.failed: list[str] = []
+        self.unreachable: list[str] = []
+        self.contact = mmap.mmap(-1, 1)  # shared with Ansible's forked workers
+
+    def is_absent(self) -> bool:
+        return self.contact[0] == MISSED and not self.changed
+
+    def run(self, arguments: list[str], fill: Callable[[Any], None], has_localhost: bool) -> int:
+        """Returns the exit code of ansible-playbook, whose inventory comes from `fill` alone."""
+        from ansible.cli.playbook import PlaybookCLI
+        from ansible.executor.task_queue_manager import TaskQueueManager
+        from ansible.inventory.manager import InventoryManager
+        from ansible.plugins.action import ActionBase
+
+        around(InventoryManager, "parse_sources", lambda _, inventory, **__: fill(inventory))
+        around(InventoryManager, "subset", lambda _, inventory, __: setattr(
+            inventory, "_subset", [self.host] if has_localhost else [self.host, "localhost"]))
+        # No callback plugin gets an event, since many of them store results.
+        around(TaskQueueManager, "send_callback", lambda _, __, *event, **named: self.record(*event, **named))
+        around(ActionBase, "_low_level_execute_command", self.execute)
+        around(ActionBase, "get_shell_option", self.shell_option)
+        return int(PlaybookCLI(["ansible-playbook", *arguments]).run())
+
+    def execute(self, original: Any, action: Any, *args: Any, **named: Any) -> Any:
+        """Tries the connection before the first command, because a command that cuts the line looks unreachable too."""
+        from ansible.errors import AnsibleConnectionFailure
+
+        host = action._task.delegate_to or action._templar.available_variables.get("inventory_hostname")
+        if host == self.host and self.contact[0] != REACHED:
+            try:
+                original("echo", sudoable=False, executable=named.get("executable"))
+            except AnsibleConnectionFailure:
+                self.contact[0] = MISSED
+                raise
+            self.contact[0] = REACHED
+        return original(*args, **named)
+
+    def shell_option(self, original: Any, action: Any, option: str, *args: Any, **named: Any) -> Any:
+        """Keeps the temporary files of local tasks in the scratch folder."""
+        if option == "remote_tmp" and action._connection.transport == "local":
+            return os.path.join(self.scratch, "tasks")
+        return original(option, *args, **named)
+
+    def record(self, event: str, result: Any = None, *_: Any, **named: Any) -> None:
+        if event not in ("v2_runner_on_ok", "v2_runner_on_skipped", "v2_runner_on_failed", "v2_runner_on_unreachable"):
+            return
+        # Both copies honour no_log.
+        result = result.clean_copy() if hasattr(result, "clean_copy") else result.as_callback_task_result()
+        task, values = result._task, result._result
+        self.has_tasks |= result._host.name == self.host
+        # The name as it is written: an evaluated one may be derived from a secret.
+        name = (task.get_ds() or {}).get("name") or task.action
+        place = f"task '{name}' ({os.path.relpath(task.get_path() or '.')}) on {task.delegate_to or result._host.name}"
+        if values.get("changed") and task.action.rpartition(".")[2] not in ("group_by", "add_host"):
+            self.changed.append(place)
+        if event == "v2_runner_on_unreachable":
+            self.unreachable.append(f"{place}: {reason(values)}")
+        elif event == "v2_runner_on_failed" and not named.get("ignore_errors"):
+            self.failed.append(f"{place} failed: {reason(values)}")
+
+
+def reason(values: Any) -> str:
+    """Returns the messages of a result or of its first failed item, without its arguments and differences."""
+    for item in values.get("results") or []:
+        if isinstance(item, dict) and (item.get("failed") or item.get("unreachable")):
+            return reason(item)
+    parts = [values.get(key) for key in ("censored", "msg", "reason", "stderr", "module_stderr")]
+    return ": ".join(str(part).strip() for part in parts if part) or "no message; see its failed_when or until"
