@@ -1,0 +1,107 @@
+"""The comparison of rendered templates for two states of a fleet, as text for reviewers."""
+
+import argparse
+import difflib
+import re
+from collections import defaultdict
+from pathlib import Path
+from typing import Any
+
+from tree_inventory import TEMPLATE, Node, Refusal, add_hosts, as_template
+
+NAMES_MAX = 10
+
+
+def is_sealed(value: Any) -> bool:
+    return isinstance(value, str) and value.startswith("revtree:sealed:")
+
+
+def masked(value: Any, other: Any, changed: str) -> Any:
+    """Replaces each secret by a stand-in, which tells whether the other side has the same one in that place."""
+    if isinstance(value, dict):
+        return {key: masked(each, other.get(key) if isinstance(other, dict) else None, changed) for key, each in value.items()}
+    if isinstance(value, list):
+        return [masked(each, other[i] if isinstance(other, list) and i < len(other) else None, changed) for i, each in enumerate(value)]
+    if is_sealed(value) or (value and is_sealed(other)):
+        return "<secret>" if value == other else changed
+    return value
+
+
+def render(hosts: dict[str, Node], options: argparse.Namespace) -> dict[tuple[str, str], str | Exception]:
+    """Returns the text or the fault for each template and each of its hosts."""
+    import ansible.template
+    from ansible.inventory.manager import InventoryManager
+    from ansible.parsing.dataloader import DataLoader
+    from ansible.playbook.play import Play
+    from ansible.vars.hostvars import HostVars
+    from ansible.vars.manager import VariableManager
+
+    loader = DataLoader()
+    inventory = InventoryManager(loader, parse=False)
+    add_hosts(inventory, hosts, options.group_by, templates=False)
+    manager = VariableManager(loader, inventory)
+    HostVars(inventory, manager, loader)  # registers itself
+    # Before version 2.19, Ansible parses a result that looks like JSON.
+    as_text = {} if hasattr(ansible.template, "trust_as_template") else {"convert_data": False}
+    lookup = as_template(f"{{{{ lookup('template', revtree_template, **{as_text}) }}}}")
+    results: dict[tuple[str, str], str | Exception] = {}
+    for template in options.templates:
+        pattern, _, name = template.rpartition("=")
+        file = Path(name).resolve(strict=True)
+        roles = [str(folder.parent) for folder in file.parents if folder.name == "templates" and folder.parent != Path.cwd()][:1]
+        files = [str(Path(each).resolve(strict=True)) for each in options.vars]
+        play = Play.load({"hosts": pattern or "all", "roles": roles, "vars_files": files}, manager, loader)
+        for host in inventory.get_hosts(pattern or "all"):
+            try:
+                known = {**manager.get_vars(play, host), "revtree_template": str(file), "ansible_search_path": [*roles, str(Path.cwd())]}
+                text = str(ansible.template.Templar(loader, variables=known).template(lookup, **as_text) or "")
+                results[template, host.name] = text if text.strip() else ValueError("the output is empty")
+            except Exception as fault:  # Filters raise anything.
+                results[template, host.name] = fault
+    return results
+
+
+def difference(before: str, after: str) -> str:
+    """Returns the changed lines without context and line numbers, which would set the hosts of one change apart."""
+    lines = list(difflib.unified_diff(before.splitlines(True), after.splitlines(True), n=0))[3:]
+    return "\n".join("..." if line[0] == "@" else line[:-1] if line[-1] == "\n" else line + " [no line feed]" for line in lines)
+
+
+def counted(hosts: list[str]) -> str:
+    return f"{len(hosts)} host{'s' * (len(hosts) != 1)} ({', '.join(hosts[:NAMES_MAX])}{', ...' * (len(hosts) > NAMES_MAX)})"
+
+
+def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.Namespace) -> tuple[bool, list[str]]:
+    """Returns whether everything rendered, and the sections of the report: the summary, the errors, and the differences."""
+    import ansible.plugins.loader
+    getattr(ansible.plugins.loader, "init_plugin_loader", lambda: None)()  # from version 2.15 on
+    ansible.plugins.loader.add_all_plugin_dirs(".")
+    old = render(masked(before, after, "<old secret>"), options)
+    new = render(masked(after, before, "<new secret>"), options)
+
+    errors: dict[tuple[str, str], list[str]] = defaultdict(list)
+    changes: dict[tuple[str, str], list[str]] = defaultdict(list)
+    files = sorted(old.keys() | new.keys())
+    if unused := set(options.templates) - {template for template, _ in files}:
+        raise Refusal(f"{min(unused)} has no host on either side; check both patterns and --group-by")
+    for template, host in files:
+        was, becomes = old.get((template, host), ""), new.get((template, host), "")
+        for side, result in ("before", was), ("after", becomes):
+            if isinstance(result, Exception):
+                errors[f"ERROR in {template} {side} the proposal", str(result)].append(host)
+        if isinstance(becomes, str) and was != becomes:
+            verb = "is repaired" if isinstance(was, Exception) else "is added" if not was else "changes" if becomes else "is removed"
+            changes[f"{template} {verb}", difference(was if isinstance(was, str) else "", becomes)].append(host)
+
+    judged = [*new.values(), *([] if options.allow_repair else old.values())]
+    has_passed = all(isinstance(result, str) for result in judged)
+    summary = [f"Rendering passed: {sum(map(len, changes.values()))} of {len(files)} files differ." if has_passed else "Rendering FAILED."]
+    edited = [host for host in sorted(before.keys() | after.keys()) if before.get(host) != after.get(host)]
+    shown = {host for hosts in [*errors.values(), *changes.values()] for host in hosts}
+    if unseen := [host for host in edited if host not in shown]:
+        summary.append(f"Variables change for {counted(unseen)} without a difference in these files.")
+    if unevaluated := [host for host in edited if TEMPLATE.search(str(after.get(host)))]:
+        summary.append(f"Stored texts of {counted(unevaluated)} look like templates, and were not evaluated.")
+    sections = [f"{title} for {counted(hosts)}:\n{body}" for (title, body), hosts in [*errors.items(), *changes.items()]]
+    return has_passed, [re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", lambda control: ascii(control[0])[1:-1], each)
+                        for each in ["\n".join(summary), *sections]]
