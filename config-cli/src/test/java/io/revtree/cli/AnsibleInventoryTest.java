@@ -40,7 +40,7 @@ class AnsibleInventoryTest {
       repeated Group groups = 1 [(revtree.child_node) = {key: "id"}];
       repeated Host hosts = 2 [(revtree.child_node) = {key: "id"}];
     }
-    message Group { string id = 1; optional uint64 speed = 2; }
+    message Group { string id = 1; optional uint64 speed = 2; optional string password = 3 [(revtree.secret) = true]; }
     message Host {
       option (revtree.inherits) = "groups";
       string id = 1;
@@ -97,6 +97,21 @@ class AnsibleInventoryTest {
         store("{id: a}, {" + host + "}");
 
         shell.attempt(FIND + " " + option).fails(1, error);
+    }
+
+    @Test
+    void eachHostGetsTheSecretOfItsOwnLayerOrItsOwn() {
+        store(
+                "{id: a, groups: [web]}, {id: b, groups: [spare]}, {id: c, groups: [web], password: own}, {id: d, groups: [web]}");
+        shell.run("revtree set /groups/web password=one");
+        shell.run("revtree set /groups/spare password=two");
+
+        assertThat(shell.run(FIND + " --templates --reveal --key-file net.key")
+                        .out()
+                        .lines()
+                        .filter(line -> line.contains("password"))
+                        .map(line -> line.replaceAll(".*\"id\":\"(\\w)\".*\"password\":\"(\\w+).*", "$1=$2")))
+                .containsExactly("a=one", "b=two", "c=own", "d=one");
     }
 
     @Test

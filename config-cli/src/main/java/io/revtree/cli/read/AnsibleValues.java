@@ -83,7 +83,7 @@ record AnsibleValues(boolean allowsTemplates, boolean isRevealed) {
             throw refusal(
                     place,
                     isRevealed
-                            ? "this secret stays sealed; give the key that it was sealed with, or set it again"
+                            ? "this secret stays sealed; revtree get --effective --reveal tells why, or set it again"
                             : "Ansible would take this sealed secret for its value; add --reveal");
         }
         return text;

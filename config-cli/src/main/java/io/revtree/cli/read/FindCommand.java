@@ -110,7 +110,7 @@ public final class FindCommand extends RevealingCommand {
     @Override
     void print(TreeConnection tree, TreeState state, NodeReader content, Output out) {
         boolean isTable = format == null ? !columns.isEmpty() : format.equalsIgnoreCase("csv");
-        if (isTable || isInventory() ? text != null : format != null) {
+        if ((isTable || isInventory()) ? text != null : format != null) {
             throw usage("the formats are csv and ansible, for a PATTERN without --text");
         }
         if (isInventory() ? !columns.isEmpty() : allowsTemplates || !groupBy.isEmpty()) {
@@ -132,11 +132,11 @@ public final class FindCommand extends RevealingCommand {
         }
         Search search = new Search(pattern, arguments, null);
         if (isInventory()) {
+            SharedSecrets secrets = new SharedSecrets(content);
             AnsibleInventory inventory = new AnsibleInventory(
                     state, tree.service().nativeCodec(0), groupBy, new AnsibleValues(allowsTemplates, reveals()));
             try (Stream<FoundNode> nodes = state.find(search)) {
-                nodes.forEach(
-                        node -> inventory.add(node.path(), reveals() ? content.get(node.path(), 0) : node.message()));
+                nodes.forEach(node -> inventory.add(node.path(), reveals() ? secrets.revealed(node) : node.message()));
             }
             inventory.print(out, this::note);
             return;
