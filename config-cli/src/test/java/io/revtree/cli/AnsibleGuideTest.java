@@ -1,0 +1,53 @@
+package io.revtree.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of the guide on Ansible in one shell. */
+@Tag("ci")
+class AnsibleGuideTest {
+    @Test
+    void theGuideLeadsToAReviewedChangeInWaves(@TempDir Path folder) throws Exception {
+        String port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = String.valueOf(free.getLocalPort());
+        }
+        // A reader sees when a command in the background has started.
+        String await = "\nuntil %s; do kill -0 $!; sleep 0.1; done";
+        String script = blocks("sh")
+                .replace("access.yaml &", "access.yaml &" + await.formatted("(: </dev/tcp/127.0.0.1/7380) 2>/dev/null"))
+                .replace("--templates &", "--templates &" + await.formatted("[ -e db1.conf ] || ((SECONDS > 240))"))
+                .replace("7380", port)
+                .replace("--soak 5s", "--soak 1s");
+        AnsibleProject project = new AnsibleProject(folder);
+
+        ProgramRun run = project.run("trap 'kill %2 && wait %2 || true; kill %1; wait' EXIT\n" + script);
+
+        assertThat(run.out().lines()).containsSubsequence(blocks("text").lines().toList());
+        assertThat(Files.getLastModifiedTime(folder.resolve("web1.conf")))
+                .isLessThan(Files.getLastModifiedTime(folder.resolve("web2.conf")));
+
+        ProgramRun withoutServer = project.attempt("REVTREE_STORE= REVTREE_SERVER=http://localhost:" + port
+                + " ANSIBLE_CONFIG=home/share/ansible/ansible.cfg ansible-playbook site.yml");
+        assertThat(withoutServer.code()).isNotZero();
+        assertThat(withoutServer.err()).contains("localhost:" + port);
+    }
+
+    private static String blocks(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/guides/ansible.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+}
