@@ -62,21 +62,29 @@ class HostRun:
     def is_absent(self) -> bool:
         return self.contact[0] == MISSED and not self.changed
 
-    def run(self, arguments: list[str], fill: Callable[[Any], None], has_localhost: bool) -> int:
+    def run(self, arguments: list[str], fill: Callable[[Any], None]) -> int:
         """Returns the exit code of ansible-playbook, whose inventory comes from `fill` alone."""
         from ansible.cli.playbook import PlaybookCLI
+        from ansible.errors import AnsibleError
         from ansible.executor.task_queue_manager import TaskQueueManager
         from ansible.inventory.manager import InventoryManager
         from ansible.plugins.action import ActionBase
+        from ansible.utils.display import Display
 
         around(InventoryManager, "parse_sources", lambda _, inventory, **__: fill(inventory))
         around(InventoryManager, "subset", lambda _, inventory, __: setattr(
-            inventory, "_subset", [self.host] if has_localhost else [self.host, "localhost"]))
+            inventory, "_subset", [self.host] if "localhost" in inventory.hosts else [self.host, "localhost"]))
         # No callback plugin gets an event, since many of them store results.
         around(TaskQueueManager, "send_callback", lambda _, __, *event, **named: self.record(*event, **named))
         around(ActionBase, "_low_level_execute_command", self.execute)
         around(ActionBase, "get_shell_option", self.shell_option)
-        return int(PlaybookCLI(["ansible-playbook", *arguments]).run())
+        try:
+            return int(PlaybookCLI(["ansible-playbook", *arguments]).run())
+        except SystemExit:  # after a message on its options
+            return 1
+        except AnsibleError as fault:
+            Display().error(fault, wrap_text=False)  # From version 2.19 on, only this tells the file and the line.
+            return 1
 
     def execute(self, original: Any, action: Any, *args: Any, **named: Any) -> Any:
         """Tries the connection before the first command, because a command that cuts the line looks unreachable too."""

@@ -7,13 +7,9 @@ from collections import defaultdict
 from pathlib import Path
 from typing import Any
 
-from tree_inventory import TEMPLATE, Node, Refusal, add_hosts, as_template
+from tree_inventory import TEMPLATE, Node, Refusal, add_hosts, as_template, is_sealed
 
 NAMES_MAX = 10
-
-
-def is_sealed(value: Any) -> bool:
-    return isinstance(value, str) and value.startswith("revtree:sealed:")
 
 
 def masked(value: Any, other: Any, changed: str) -> Any:
@@ -51,9 +47,12 @@ def render(hosts: dict[str, Node], options: argparse.Namespace) -> dict[tuple[st
         roles = [str(folder.parent) for folder in file.parents if folder.name == "templates" and folder.parent != Path.cwd()][:1]
         files = [str(Path(each).resolve(strict=True)) for each in options.vars]
         play = Play.load({"hosts": pattern or "all", "roles": roles, "vars_files": files}, manager, loader)
+        of_task = {"revtree_template": str(file), "ansible_search_path": [*roles, str(Path.cwd())]}
+        if roles:
+            of_task.update(role_path=roles[0], role_name=Path(roles[0]).name)
         for host in inventory.get_hosts(pattern or "all"):
             try:
-                known = {**manager.get_vars(play, host), "revtree_template": str(file), "ansible_search_path": [*roles, str(Path.cwd())]}
+                known = {**manager.get_vars(play, host), **of_task}
                 text = str(ansible.template.Templar(loader, variables=known).template(lookup, **as_text) or "")
                 results[template, host.name] = text if text.strip() else ValueError("the output is empty")
             except Exception as fault:  # Filters raise anything.

@@ -47,6 +47,10 @@ def host_name(path: str) -> str:
     return unquote(path.rpartition("/")[2])
 
 
+def is_sealed(value: Any) -> bool:
+    return isinstance(value, str) and value.startswith("revtree:sealed:")
+
+
 def as_template(text: str) -> Any:
     """Returns a text that Ansible evaluates. From version 2.19 on, it evaluates only marked texts."""
     import ansible.template
@@ -68,6 +72,8 @@ def plain_name(name: str) -> str:
 
 def variables(value: Any, templates: bool) -> Any:
     """Returns a stored value with each text marked as a template or as a literal."""
+    if is_sealed(value):
+        raise Refusal("a playbook would take a sealed secret for its value; start the reconciler with --key-file instead of --sealed")
     if isinstance(value, str):
         return as_template(value) if templates else as_literal(value)
     if isinstance(value, list):
@@ -82,7 +88,9 @@ def variables(value: Any, templates: bool) -> Any:
 def group_names(node: Node, fields: list[str]) -> list[str]:
     names = []
     for field in ["groups", *fields]:
-        value = node.get(field)
+        value: Any = node
+        for member in field.split("."):
+            value = value.get(member) if isinstance(value, dict) else None
         for each in value if isinstance(value, list) else [value]:
             if isinstance(each, (dict, list)):
                 raise Refusal(f"the field {field} names groups, so it must hold a scalar or a list of scalars")

@@ -24,7 +24,8 @@ import java.net.Socket;
 class AnsibleDriverTest extends AnsibleLab {
 
     private static final String CALL = """
-            {"path": "/hosts/h1", "wanted": {"groups": ["web"], "role": "edge", "motd": "{{ 6*7 }}", "raw": {"__ansible_unsafe": "{{ 1 }}"}},
+            {"path": "/hosts/h1", "wanted": {"groups": ["web"], "role": "edge", "labels": {"site": "faro"},
+             "motd": "{{ 6*7 }}", "raw": {"__ansible_unsafe": "{{ 1 }}"}},
              "applied": null, "removed": false, "attempt": 1, "reads": {}, "native": true}""";
 
     /** A bound port that does not listen refuses each connection. */
@@ -215,9 +216,9 @@ class AnsibleDriverTest extends AnsibleLab {
         cli.file("part.j2", "{{ hostvars[inventory_hostname].role }}");
         template("{{ motd }} {{ raw }} {{ group_names | join(',') }} {{ extra }} {% include 'part.j2' %}");
 
-        call(CALL, "--templates -e extra=1 --group-by role", 0);
+        call(CALL, "--templates -e extra=1 --group-by role --group-by labels.site", 0);
 
-        assertThat(folder.resolve("h1.conf")).hasContent("42 {{ 1 }} edge,web 1 edge");
+        assertThat(folder.resolve("h1.conf")).hasContent("42 {{ 1 }} edge,faro,web 1 edge");
     }
 
     @Test
@@ -237,6 +238,8 @@ class AnsibleDriverTest extends AnsibleLab {
         template("x");
 
         call("{", "", 2);
+        assertThat(call(CALL, "--no-such", 2).err()).contains("unrecognized arguments: --no-such");
+        assertThat(call(CALL.replace("edge", "revtree:sealed:1"), "", 65).err()).contains("--key-file");
         assertThat(call(CALL, "--check", 2).err()).contains("leave out");
         assertThat(call(CALL.replace("h1", "%7B%7B1%7D%7D"), "", 65).err()).contains("would evaluate the name '{{1}}'");
         assertThat(call(CALL.replace("{},", "{\"/hosts\": [{\"id\": \"h1\"}]},"), "", 65).err()).contains("--key");
