@@ -31,16 +31,11 @@ class Refusal(Exception):
 
 
 def prepare_ansible() -> None:
-    """Sets Ansible up for this process, and first restarts the script if ansible-playbook has another Python, as with pipx."""
-    command = shutil.which("ansible-playbook")
-    if not command:
-        raise OSError("ansible-playbook is not on the PATH; install ansible-core")
-    with open(command, errors="replace") as script:
-        python = re.match(r"#! *(/\S*/python[\d.]*)\s", script.readline())
-    if not os.environ.pop("REVTREE_RESTARTED", None) and python and python[1] != sys.executable:
-        os.execve(python[1], [python[1], *sys.argv], {**os.environ, "REVTREE_RESTARTED": "1"})
-    sys.argv[0] = command  # Ansible finds its helper programs by this name, such as the one that gives ssh a password.
+    """Sets Ansible up for this process. It may restart the script, and so comes before any reading of stdin."""
     os.environ.update(SETTINGS)
+    import ansible_python  # noqa: F401
+    # Ansible finds its helper programs by this name, such as the one that gives ssh a password.
+    sys.argv[0] = shutil.which("ansible-playbook") or "ansible-playbook"
 
 
 def host_name(path: str) -> str:
