@@ -225,7 +225,7 @@ class RenderingPipelineTest extends AnsibleLab {
         asAnna("set /groups/web mtu=9000 --propose");
         onMain("set", "/groups/web", "mtu=1400");
 
-        assertThat(job(1).err()).contains("no change to render", "conflict");
+        assertThat(job(1).err()).contains("no change to render", "changed differently");
         assertThat(comments()).isEmpty();
     }
 
