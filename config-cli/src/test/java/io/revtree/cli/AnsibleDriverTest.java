@@ -1,22 +1,22 @@
 package io.revtree.cli;
 
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AfterEach;
-import java.util.List;
-import java.nio.file.Files;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Objects;
-import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the driver for Ansible with real playbooks, under a reconciler or with the input of one call. */
 @Tag("ci")
@@ -57,13 +57,21 @@ class AnsibleDriverTest extends AnsibleLab {
     @AfterEach
     void awaitCleaners() throws IOException {
         closedPort.close();
-        RunningCommand.await(() -> Objects.requireNonNull(folder.toFile().list((in, name) -> name.startsWith("revtree-ansible-"))).length == 0,
+        RunningCommand.await(
+                () -> Objects.requireNonNull(folder.toFile().list((in, name) -> name.startsWith("revtree-ansible-")))
+                                .length
+                        == 0,
                 () -> "the scratch folders are deleted");
     }
 
     /** Writes a playbook, in which OFF stands for the variables of a host that is switched off. */
     private void playbook(String plays) {
-        cli.file("site.yml", plays.replace("OFF", "{ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_ssh_args: -F none, ansible_port: " + closedPort.getLocalPort() + "}"));
+        cli.file(
+                "site.yml",
+                plays.replace(
+                        "OFF",
+                        "{ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_ssh_args: -F none, ansible_port: "
+                                + closedPort.getLocalPort() + "}"));
     }
 
     private void tasks(String... tasks) {
@@ -77,7 +85,10 @@ class AnsibleDriverTest extends AnsibleLab {
 
     private ProgramRun call(String input, String options, int code) throws Exception {
         cli.file("call", input);
-        ProgramRun run = ProgramRun.of(folder, List.of("sh", "-c", "\"$0\" site.yml " + options + " <call", SCRIPTS + "/driver"), environment());
+        ProgramRun run = ProgramRun.of(
+                folder,
+                List.of("sh", "-c", "\"$0\" site.yml " + options + " <call", SCRIPTS + "/driver"),
+                environment());
         assertThat(run.code()).as(run.err()).isEqualTo(code);
         return run;
     }
@@ -85,8 +96,11 @@ class AnsibleDriverTest extends AnsibleLab {
     /** Starts the reconciler of the manual, with other options in the place of --native. */
     private RunningCommand reconcile(String options) throws IOException {
         String push = program("push.sh", example("ansible-driver.md", 0).replace("exec", "cd; exec"));
-        return cli.start(ShownCommand.arguments("$ " + example("ansible-driver.md", 1).strip()
-                .replace("./push.sh", push).replace("--native", options + " --key-file " + key())));
+        return cli.start(ShownCommand.arguments("$ "
+                + example("ansible-driver.md", 1)
+                        .strip()
+                        .replace("./push.sh", push)
+                        .replace("--native", options + " --key-file " + key())));
     }
 
     private String status() {
@@ -95,17 +109,21 @@ class AnsibleDriverTest extends AnsibleLab {
 
     private void assertNoFileHasTheSecret() throws Exception {
         awaitCleaners();
-        assertThat(ProgramRun.of(folder, List.of("grep", "-rl", "--exclude=*.conf", SECRET, "."), Map.of()).out()).isEmpty();
+        assertThat(ProgramRun.of(folder, List.of("grep", "-rl", "--exclude=*.conf", SECRET, "."), Map.of())
+                        .out())
+                .isEmpty();
         assertThat(folder).isDirectoryNotContaining("glob:**{.retry,.log,/facts}");
     }
 
     @Test
     void hostsGetTheValuesOfTheTreeAloneAndAnEditByHandIsDrift() throws Exception {
-        template("{{ mtu }} {{ enabled }} {{ spare }} {{ counter + 2 }} {{ motd }} {{ password }} {{ stale is defined }}");
+        template(
+                "{{ mtu }} {{ enabled }} {{ spare }} {{ counter + 2 }} {{ motd }} {{ password }} {{ stale is defined }}");
 
         try (RunningCommand push = reconcile("--native --observe-every 1s")) {
             push.await(() -> status().contains("2 of 2 applied"));
-            assertThat(folder.resolve("h1.conf")).hasContent("1500 False 0 9007199254740995 {{ 6*7 }} " + SECRET + " False");
+            assertThat(folder.resolve("h1.conf"))
+                    .hasContent("1500 False 0 9007199254740995 {{ 6*7 }} " + SECRET + " False");
             cli.file("h2.conf", "by hand");
             push.await(() -> status().contains("would change: task 'Write' (site.yml:2) on h2"));
             assertThat(status()).doesNotContain("by hand", "/hosts/h1");
@@ -128,7 +146,8 @@ class AnsibleDriverTest extends AnsibleLab {
 
         try (RunningCommand push = reconcile("--native --backoff 1h,1h")) {
             push.await(() -> status().contains("is wrong") && status().contains("1 absent"));
-            assertThat(status()).contains("task 'Log in {{ password | hash }}' (site.yml:5) on h1 failed: [secret] is wrong");
+            assertThat(status())
+                    .contains("task 'Log in {{ password | hash }}' (site.yml:5) on h1 failed: [secret] is wrong");
         }
 
         assertNoFileHasTheSecret();
@@ -144,12 +163,17 @@ class AnsibleDriverTest extends AnsibleLab {
         try (RunningCommand push = reconcile("--native")) {
             push.await(() -> Files.exists(folder.resolve("pid")));
             family = ProcessHandle.current().descendants().toList();
-            assertThat(family).noneMatch(each -> each.info().commandLine().orElse("").contains(SECRET));
+            assertThat(family)
+                    .noneMatch(each -> each.info().commandLine().orElse("").contains(SECRET));
         }
 
         long hung = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
         assertNoFileHasTheSecret();
-        RunningCommand.await(() -> ProcessHandle.of(hung).flatMap(each -> each.info().command()).isEmpty(), family::toString);
+        RunningCommand.await(
+                () -> ProcessHandle.of(hung)
+                        .flatMap(each -> each.info().command())
+                        .isEmpty(),
+                family::toString);
     }
 
     @Test
@@ -161,7 +185,8 @@ class AnsibleDriverTest extends AnsibleLab {
 
     @Test
     void aCallThatReadsTheContainerSeesAllHostsAndConfiguresOne() throws Exception {
-        tasks("{shell: {cmd: 'cat >>{{ inventory_hostname }}.conf', stdin: '{% for h in groups.web %}{{ hostvars[h].motd }};{% endfor %}'}}");
+        tasks(
+                "{shell: {cmd: 'cat >>{{ inventory_hostname }}.conf', stdin: '{% for h in groups.web %}{{ hostvars[h].motd }};{% endfor %}'}}");
 
         try (RunningCommand push = reconcile("--native --read /hosts")) {
             push.await(() -> status().contains("2 of 2 applied"));
@@ -171,7 +196,14 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"groups.db | default([])", "hostvars | list", "hostvars.h2.mtu | default(1)", "hostvars.h1.groups.web", "ansible_play_hosts"})
+    @ValueSource(
+            strings = {
+                "groups.db | default([])",
+                "hostvars | list",
+                "hostvars.h2.mtu | default(1)",
+                "hostvars.h1.groups.web",
+                "ansible_play_hosts"
+            })
     void aTemplateThatNeedsOtherHostsWritesNoFile(String expression) throws Exception {
         template("x {{ " + expression + " }}");
 
@@ -224,7 +256,8 @@ class AnsibleDriverTest extends AnsibleLab {
     @Test
     void onlyARemovalThatIsNotAMoveRunsThePlaybookForRemovals() throws Exception {
         template("{{ role }}");
-        String removal = CALL.replace("\"wanted\"", "\"wanted\": null, \"tried\"").replace("false", "true");
+        String removal =
+                CALL.replace("\"wanted\"", "\"wanted\": null, \"tried\"").replace("false", "true");
 
         call(removal, "", 0);
         call(removal.replace("\"reads\"", "\"moved_to\": \"/hosts/h3\", \"reads\""), "--on-removal site.yml", 0);
@@ -242,6 +275,8 @@ class AnsibleDriverTest extends AnsibleLab {
         assertThat(call(CALL.replace("edge", "revtree:sealed:1"), "", 65).err()).contains("--key-file");
         assertThat(call(CALL, "--check", 2).err()).contains("leave out");
         assertThat(call(CALL.replace("h1", "%7B%7B1%7D%7D"), "", 65).err()).contains("would evaluate the name '{{1}}'");
-        assertThat(call(CALL.replace("{},", "{\"/hosts\": [{\"id\": \"h1\"}]},"), "", 65).err()).contains("--key");
+        assertThat(call(CALL.replace("{},", "{\"/hosts\": [{\"id\": \"h1\"}]},"), "", 65)
+                        .err())
+                .contains("--key");
     }
 }

@@ -1,17 +1,18 @@
 package io.revtree.cli;
 
-import io.revtree.ConfigRoot;
-import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AfterEach;
-import io.revtree.store.KvStore;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import io.revtree.store.KvStores;
-import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.revtree.ConfigRoot;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The fixture for the scripts that run Ansible: two hosts that inherit from their groups, in a tree in memory. */
 @SuppressWarnings("NullAway.Init") // set-up methods set the fields
@@ -60,12 +61,21 @@ abstract class AnsibleLab {
         cli = new CommandLineRun(folder).with("REVTREE_STORE", url);
         environment().forEach(cli::with);
         revtree("keygen", key());
-        revtree("init", "--root", "Fleet", "--schema", cli.file("fleet.proto", PROTO).toString(), "--seal-with", key());
+        revtree(
+                "init",
+                "--root",
+                "Fleet",
+                "--schema",
+                cli.file("fleet.proto", PROTO).toString(),
+                "--seal-with",
+                key());
         revtree("add", "/groups", "name=web", "mtu=1500", "password=" + SECRET);
         revtree("add", "/hosts", "name=h1", "groups=[\"web\"]", "motd={{ 6*7 }}", "counter=9007199254740993");
         revtree("add", "/hosts", "name=h2", "groups=[\"web\"]", "motd=hello");
         root = ConfigRoot.load(store);
-        assumeThat(ShellSession.isInstalled("ansible-playbook")).as("Ansible is installed").isTrue();
+        assumeThat(ShellSession.isInstalled("ansible-playbook"))
+                .as("Ansible is installed")
+                .isTrue();
     }
 
     @AfterEach
@@ -81,7 +91,15 @@ abstract class AnsibleLab {
     /** Returns variables that keep all files of Ansible in the test's folder. */
     Map<String, String> environment() {
         String here = folder.toString();
-        return Map.of("PATH", here + ":" + System.getenv("PATH"), "HOME", here, "TMPDIR", here, "PYTHONDONTWRITEBYTECODE", "1");
+        return Map.of(
+                "PATH",
+                here + ":" + System.getenv("PATH"),
+                "HOME",
+                here,
+                "TMPDIR",
+                here,
+                "PYTHONDONTWRITEBYTECODE",
+                "1");
     }
 
     String revtree(String... arguments) {

@@ -1,30 +1,30 @@
 package io.revtree.cli;
 
-import com.google.gson.JsonArray;
-import java.io.IOException;
-import io.revtree.server.AccessFile;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AfterEach;
-import java.util.List;
-import java.nio.file.Files;
-import io.revtree.server.TokenFile;
-import com.google.gson.JsonParser;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.revtree.server.RevtreeServer;
-import org.junit.jupiter.api.BeforeEach;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonParser;
+import io.revtree.server.AccessFile;
+import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TestServers;
+import io.revtree.server.TokenFile;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the job of docs/guides/rendering.md with Ansible, against a server with the access file of that guide. */
 @Tag("ci")
@@ -49,9 +49,14 @@ class RenderingPipelineTest extends AnsibleLab {
         TokenFile tokens = new TokenFile(folder.resolve("tokens"));
         anna = new CommandLineRun(folder).with("REVTREE_TOKEN", tokens.add("anna", Role.WRITE));
         ci = new CommandLineRun(folder).with("REVTREE_TOKEN", tokens.add("ci", Role.WRITE));
-        server = TestServers.builder(root).port(0).tokens(tokens)
-                .access(AccessFile.open(cli.file("access.yaml", example("rendering.md", 0)), root)).start();
-        List.of(anna, ci).forEach(each -> each.with("REVTREE_STORE", "").with("REVTREE_SERVER", server.uri().toString()));
+        server = TestServers.builder(root)
+                .port(0)
+                .tokens(tokens)
+                .access(AccessFile.open(cli.file("access.yaml", example("rendering.md", 0)), root))
+                .start();
+        List.of(anna, ci)
+                .forEach(each -> each.with("REVTREE_STORE", "")
+                        .with("REVTREE_SERVER", server.uri().toString()));
         template("host {{ inventory_hostname }}\nmtu {{ mtu }}\n");
         onMain("set", "/hosts/h1", "motd=hello");
     }
@@ -97,7 +102,8 @@ class RenderingPipelineTest extends AnsibleLab {
     private void answer(ServerSocket commands) {
         while (!commands.isClosed()) {
             try (Socket caller = commands.accept()) {
-                String[] arguments = Files.readString(folder.resolve("arguments")).split("\0", 0);
+                String[] arguments =
+                        Files.readString(folder.resolve("arguments")).split("\0", 0);
                 beforeCommand.accept(arguments[0]);
                 CommandLineRun.Result result = ci.runWith(Files.readString(folder.resolve("stdin")), arguments);
                 cli.file("stdout", result.out());
@@ -110,8 +116,15 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     private List<String> reviewed(String list, String member) {
-        JsonArray items = JsonParser.parseString(anna.run("proposals", "1", "--json").out()).getAsJsonObject().getAsJsonArray(list);
-        return items == null ? List.of() : items.asList().stream().map(each -> each.getAsJsonObject().get(member).getAsString()).toList();
+        JsonArray items = JsonParser.parseString(
+                        anna.run("proposals", "1", "--json").out())
+                .getAsJsonObject()
+                .getAsJsonArray(list);
+        return items == null
+                ? List.of()
+                : items.asList().stream()
+                        .map(each -> each.getAsJsonObject().get(member).getAsString())
+                        .toList();
     }
 
     private List<String> comments() {
@@ -135,7 +148,8 @@ class RenderingPipelineTest extends AnsibleLab {
 
     @Test
     void addedAndRemovedHostsAreRenderedWithTheLaterCommitsOfTheTarget() throws Exception {
-        template("{{ mtu }} {{ password }} {{ motd }} {{ enabled | ternary('on', 'off') }} {{ counter }}\npeers {{ groups.web | join(',') }}\n");
+        template(
+                "{{ mtu }} {{ password }} {{ motd }} {{ enabled | ternary('on', 'off') }} {{ counter }}\npeers {{ groups.web | join(',') }}\n");
         asAnna("add /hosts name=h3 groups=[\"web\"] motd={{6*7}} --propose");
         asAnna("rm /hosts/h1 --branch proposals/1");
         onMain("set", "/groups/web", "mtu=1400");
@@ -143,25 +157,30 @@ class RenderingPipelineTest extends AnsibleLab {
 
         job(0);
 
-        assertThat(comments().get(0)).contains(
-                "is removed for 1 host (h1):\n-1400 <old secret> hello off 9007199254740993",
-                "is added for 1 host (h3):\n+1400 <new secret> {{6*7}} off 0",
-                "changes for 2 hosts (h2, h4):\n-peers h1,h2,h4\n+peers h2,h3,h4",
-                "were not evaluated");
+        assertThat(comments().get(0))
+                .contains(
+                        "is removed for 1 host (h1):\n-1400 <old secret> hello off 9007199254740993",
+                        "is added for 1 host (h3):\n+1400 <new secret> {{6*7}} off 0",
+                        "changes for 2 hosts (h2, h4):\n-peers h1,h2,h4\n+peers h2,h3,h4",
+                        "were not evaluated");
     }
 
     @Test
     void aTemplateOfARoleGetsItsDefaultsAndStandInsForSecrets() throws Exception {
         cli.file("roles/web/defaults/main.yml", "mtu: 1\nframe: '{{ mtu + 18 }}'");
-        cli.file("roles/web/templates/a.j2", "{\"a\":\"{{ password }} {{ frame }} {{ ansible_os_family }} {{ hostvars.h1.mtu }}\"}\n");
+        cli.file(
+                "roles/web/templates/a.j2",
+                "{\"a\":\"{{ password }} {{ frame }} {{ ansible_os_family }} {{ hostvars.h1.mtu }}\"}\n");
         cli.file("facts.yml", "ansible_os_family: Debian");
         cli.file("host_vars/h1.yml", "mtu: 3");
         asAnna("set /groups/web password=another-one --propose");
 
         job("h1=roles/web/templates/a.j2 --vars facts.yml", 0);
 
-        assertThat(comments().get(0)).contains("-{\"a\":\"<old secret> 1518 Debian 1500\"}\n+{\"a\":\"<new secret> 1518",
-                "Variables change for 1 host (h2) without a difference");
+        assertThat(comments().get(0))
+                .contains(
+                        "-{\"a\":\"<old secret> 1518 Debian 1500\"}\n+{\"a\":\"<new secret> 1518",
+                        "Variables change for 1 host (h2) without a difference");
     }
 
     @ParameterizedTest
