@@ -31,20 +31,19 @@ class Refusal(Exception):
 
 
 def prepare_ansible() -> None:
-    """Sets Ansible up for this process, and first restarts the script if ansible-playbook has another Python, as with pipx."""
-    command = shutil.which("ansible-playbook")
-    if not command:
-        raise OSError("ansible-playbook is not on the PATH; install ansible-core")
-    with open(command, errors="replace") as script:
-        python = re.match(r"#! *(/\S*/python[\d.]*)\s", script.readline())
-    if not os.environ.pop("REVTREE_RESTARTED", None) and python and python[1] != sys.executable:
-        os.execve(python[1], [python[1], *sys.argv], {**os.environ, "REVTREE_RESTARTED": "1"})
-    sys.argv[0] = command  # Ansible finds its helper programs by this name, such as the one that gives ssh a password.
+    """Sets Ansible up for this process. It may restart the script, and so comes before any reading of stdin."""
     os.environ.update(SETTINGS)
+    import ansible_python  # noqa: F401
+    # Ansible finds its helper programs by this name, such as the one that gives ssh a password.
+    sys.argv[0] = shutil.which("ansible-playbook") or "ansible-playbook"
 
 
 def host_name(path: str) -> str:
     return unquote(path.rpartition("/")[2])
+
+
+def is_sealed(value: Any) -> bool:
+    return isinstance(value, str) and value.startswith("revtree:sealed:")
 
 
 def as_template(text: str) -> Any:
@@ -68,6 +67,8 @@ def plain_name(name: str) -> str:
 
 def variables(value: Any, templates: bool) -> Any:
     """Returns a stored value with each text marked as a template or as a literal."""
+    if is_sealed(value):
+        raise Refusal("a playbook would take a sealed secret for its value; start the reconciler with --key-file instead of --sealed")
     if isinstance(value, str):
         return as_template(value) if templates else as_literal(value)
     if isinstance(value, list):
@@ -82,7 +83,9 @@ def variables(value: Any, templates: bool) -> Any:
 def group_names(node: Node, fields: list[str]) -> list[str]:
     names = []
     for field in ["groups", *fields]:
-        value = node.get(field)
+        value: Any = node
+        for member in field.split("."):
+            value = value.get(member) if isinstance(value, dict) else None
         for each in value if isinstance(value, list) else [value]:
             if isinstance(each, (dict, list)):
                 raise Refusal(f"the field {field} names groups, so it must hold a scalar or a list of scalars")
