@@ -9,7 +9,6 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
 import io.revtree.Schema;
-import io.revtree.cli.terminal.Output;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.TreeState;
@@ -109,20 +108,20 @@ final class AnsibleInventory {
     }
 
     /** Prints one JSON object, with a line for each group and each host. */
-    void print(Output out, Consumer<String> note) {
+    void print(Consumer<String> lines, Consumer<String> note) {
         if (allHosts.isEmpty()) {
             note.accept("no node matches, so the inventory has no hosts");
         }
-        out.line("{");
+        lines.accept("{");
         hostsByGroup.forEach((group, hosts) -> {
             JsonArray names = new JsonArray();
             hosts.forEach(names::add);
-            out.line(new JsonPrimitive(group) + ":{\"hosts\":" + names + "},");
+            lines.accept(new JsonPrimitive(group) + ":{\"hosts\":" + names + "},");
         });
-        out.line("\"_meta\":{\"hostvars\":{");
+        lines.accept("\"_meta\":{\"hostvars\":{");
         for (int i = 0; i < hostLines.size(); i++) {
-            out.line(hostLines.get(i) + (i + 1 < hostLines.size() ? "," : ""));
+            lines.accept(hostLines.get(i) + (i + 1 < hostLines.size() ? "," : ""));
         }
-        out.line("}}}");
+        lines.accept("}}}");
     }
 }

@@ -138,7 +138,8 @@ public final class FindCommand extends RevealingCommand {
             try (Stream<FoundNode> nodes = state.find(search)) {
                 nodes.forEach(node -> inventory.add(node.path(), reveals() ? secrets.revealed(node) : node.message()));
             }
-            inventory.print(out, this::note);
+            // Only a terminal needs the search for control characters, which takes a tenth of the time.
+            inventory.print(terminal().interactive() ? out::line : line -> out.exact(line + "\n"), this::note);
             return;
         }
         if (!isEffective()) {
