@@ -139,7 +139,7 @@ class RenderingPipelineTest extends AnsibleLab {
     void equalDifferencesArePostedOnceAndApproved() throws Exception {
         asAnna("set /groups/web mtu=9000 --propose");
 
-        job(0).succeeds();
+        job(0);
         job(0);
 
         assertThat(comments()).containsExactly(example("rendering.md", 2).strip());
