@@ -3,6 +3,7 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class AnsibleDriverTest extends AnsibleLab {
 
     @BeforeEach
     void configureAnsible() throws IOException {
-        closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
+        closedPort.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         cli.file("ansible.cfg", """
                 [defaults]
                 transport = local

@@ -87,7 +87,7 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     private ProgramRun job(String arguments, int code) throws Exception {
-        try (ServerSocket commands = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket commands = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             program("revtree", REVTREE.replace("PORT", Integer.toString(commands.getLocalPort())));
             new Thread(() -> answer(commands)).start();
             String script = example("rendering.md", 1).replace("web=templates/site.j2", arguments);
