@@ -4,12 +4,19 @@ import argparse
 import difflib
 import re
 from collections import defaultdict
+from enum import Enum
 from pathlib import Path
 from typing import Any
 
 from tree_inventory import TEMPLATE, Node, Refusal, add_hosts, as_template, is_sealed
 
 NAMES_MAX = 10
+
+
+class Verdict(Enum):
+    PASSED = "everything rendered"
+    BROKEN_BY_PROPOSAL = "the files render only without the proposal"
+    UNKNOWN = "the fault lies elsewhere, such as in a template"
 
 
 def masked(value: Any, other: Any, changed: str) -> Any:
@@ -70,8 +77,8 @@ def counted(hosts: list[str]) -> str:
     return f"{len(hosts)} host{'s' * (len(hosts) != 1)} ({', '.join(hosts[:NAMES_MAX])}{', ...' * (len(hosts) > NAMES_MAX)})"
 
 
-def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.Namespace) -> tuple[bool, list[str]]:
-    """Returns whether everything rendered, and the sections of the report: the summary, the errors, and the differences."""
+def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.Namespace) -> tuple[Verdict, list[str]]:
+    """Returns the verdict, and the sections of the report: the summary, the errors, and the differences."""
     import ansible.plugins.loader
     getattr(ansible.plugins.loader, "init_plugin_loader", lambda: None)()  # from version 2.15 on
     ansible.plugins.loader.add_all_plugin_dirs(".")
@@ -102,5 +109,7 @@ def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.N
     if unevaluated := [host for host in edited if TEMPLATE.search(str(after.get(host)))]:
         summary.append(f"Stored texts of {counted(unevaluated)} look like templates, and were not evaluated.")
     sections = [f"{title} for {counted(hosts)}:\n{body}" for (title, body), hosts in [*errors.items(), *changes.items()]]
-    return has_passed, [re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", lambda control: ascii(control[0])[1:-1], each)
-                        for each in ["\n".join(summary), *sections]]
+    has_failed = [any(isinstance(result, Exception) for result in side.values()) for side in (old, new)]
+    verdict = Verdict.PASSED if has_passed else Verdict.BROKEN_BY_PROPOSAL if has_failed == [False, True] else Verdict.UNKNOWN
+    return verdict, [re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", lambda control: ascii(control[0])[1:-1], each)
+                     for each in ["\n".join(summary), *sections]]

@@ -218,6 +218,10 @@ class RenderingPipelineTest extends AnsibleLab {
 
         job("missing.j2", 1);
         assertThat(anna.run("proposals").out()).contains("needs approval");
+        template("{{ mistyped }}");
+        job(1);
+        assertThat(anna.run("proposals", "1").out()).doesNotContain("rejected");
+
         template("{{ 1 / (9000 - mtu) }}");
         job(1);
         assertThat(anna.run("proposals", "1").out()).contains("rejected", "revtree propose NAME");
