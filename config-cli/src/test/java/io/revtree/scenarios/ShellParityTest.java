@@ -65,6 +65,7 @@ class ShellParityTest {
             "reconcilers",
             "folders",
             "proposing",
+            "commenting",
             "confirming");
 
     /** The commands that need the store itself, or no tree at all. */
@@ -155,6 +156,12 @@ class ShellParityTest {
     void bothShellsProposeAndLandAlike() throws IOException {
         caller = "ada";
         run("proposing");
+    }
+
+    @Test
+    void bothShellsCommentAlike() throws IOException {
+        caller = "ada";
+        run("commenting");
     }
 
     @Test

@@ -133,8 +133,7 @@ final class ProposalCommands {
                 product.as(User.ADMIN).proposals().review(id, 0).proposal().status();
         Promise.LANDS_AS_SHOWN.check(
                 status != (waiting.isEmpty() ? Proposal.Status.NEEDS_APPROVAL : Proposal.Status.READY),
-                status,
-                "without",
+                "it is " + status + " without",
                 waiting);
         if (waiting.isEmpty()) {
             calls.log(step, step.user(), "revtree land " + id);

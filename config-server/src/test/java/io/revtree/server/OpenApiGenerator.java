@@ -159,7 +159,10 @@ final class OpenApiGenerator {
                         member.name(),
                         describe(typed("string"), Javadoc.of(member.accessor()).markdown()));
         ObjectNode body = JSON.createObjectNode().put("required", true);
-        body.putObject("content").putObject("application/json").set("schema", schema);
+        ObjectNode content = body.putObject("content").putObject("application/json");
+        content.set("schema", schema);
+        content.putObject("example")
+                .put(member.name(), Javadoc.of(member.accessor()).example().orElseThrow());
         return body;
     }
 

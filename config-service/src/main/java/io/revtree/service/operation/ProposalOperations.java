@@ -147,7 +147,7 @@ public interface ProposalOperations {
      * Adds a comment to an open proposal. The caller must be allowed to read its whole change.
      *
      * @param expect the {@code change_id} that the comment is about. For another change, the answer is 409
-     * @param text plain text of up to 64 KiB in UTF-8
+     * @param text plain text of up to 64 KiB in UTF-8, such as {@code Not before Friday}
      */
     @Served(rpc = "CommentOnProposal", method = "POST", path = "/v1/proposals/{id}/comments", role = WRITE)
     record CommentOnProposal(
