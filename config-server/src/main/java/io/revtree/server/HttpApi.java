@@ -159,7 +159,8 @@ final class HttpApi extends Handler.Abstract {
 
     private void answer(Route route, HttpCall call, Response response, Callback callback) {
         try {
-            call.reserve(AgentResource.has(route) ? BodyCosts.ofPlainJson(call) : costs.ofJson(call));
+            boolean editsNoNode = AgentResource.has(route) || route.path().startsWith("/v1/proposals/");
+            call.reserve(editsNoNode ? BodyCosts.ofPlainJson(call) : costs.ofJson(call));
             Answer answer = route.handler().apply(call);
             if (answer instanceof Reply reply) {
                 responses.send(reply, call.request(), response, callback);
