@@ -53,6 +53,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- The compiler looks for the annotations on Boot's classes of health. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- Health checks of Boot 4 are in an artifact of their own. It is only compiled against. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
