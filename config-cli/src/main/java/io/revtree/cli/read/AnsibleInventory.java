@@ -2,7 +2,6 @@ package io.revtree.cli.read;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -48,8 +47,8 @@ final class AnsibleInventory {
 
     /** Adds a node as the host that the end of its path names. */
     void add(String path, Message node) {
-        if (path.equals("/") || !(codec.element(node) instanceof JsonObject members)) {
-            throw AnsibleValues.refusal(path, "this node cannot be a host; give a pattern such as '/hosts/*'");
+        if (path.equals("/")) {
+            throw AnsibleValues.refusal(path, HostVariables.NO_HOST);
         }
         String host = AnsibleValues.name(path, ConfigPath.decode(path.substring(path.lastIndexOf('/') + 1), path));
         String other = pathsByHost.putIfAbsent(host, path);
@@ -58,7 +57,7 @@ final class AnsibleInventory {
                     path,
                     other + " has the same name, so Ansible would see one host; rename one, or narrow the pattern");
         }
-        hostLines.add(new JsonPrimitive(host) + ":" + values.variables(path, members));
+        hostLines.add(new JsonPrimitive(host) + ":" + values.variables(path, node, codec));
         allHosts.add(host);
         for (FieldPath field : groupBy) {
             NestedValue value = NodeValues.own(NodeValues.of(state.schema(), node), field);

@@ -19,6 +19,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,6 +185,19 @@ public final class JsonCodec {
      */
     public String line(Message message) {
         return text(message, false, false);
+    }
+
+    /**
+     * Returns the JSON of a message on one line, as a filter passes it on.
+     *
+     * @param message the message
+     * @param filter returns a sink that writes to the given one
+     * @return the text
+     */
+    public String line(Message message, UnaryOperator<JsonSink> filter) {
+        TextOutput text = new TextOutput(false);
+        write(message, false, filter.apply(text));
+        return text.toString();
     }
 
     /**
