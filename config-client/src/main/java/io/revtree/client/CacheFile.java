@@ -12,10 +12,15 @@ import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
- * The last value of a watch on disk. The file is replaced atomically, so processes can share it. It begins with a SHA-256 of the key and
+ * The last values of a watch on disk: a file for each server and each version of the class. A file is replaced atomically, so processes can share it. It begins with a SHA-256 of the key and
  * the content, which shows both damage and the file of another watch.
  */
 final class CacheFile {
@@ -23,16 +28,30 @@ final class CacheFile {
 
     private final Path folder;
     private final ByteString key;
-    private final Path file;
 
     /** @param watch a text with everything that selects the value */
     CacheFile(Path folder, String watch) {
         this.folder = folder;
         this.key = sha256(ByteString.copyFromUtf8("format 1 " + watch));
-        this.file = folder.resolve(HexFormat.of().formatHex(key.toByteArray(), 0, 16) + ".revtree");
     }
 
-    ReceivedValue read() throws IOException {
+    /** Returns the values from some servers, oldest first, and passes on the faults of unreadable files. */
+    List<ReceivedValue> read(List<String> servers, Consumer<IOException> faults) {
+        List<ReceivedValue> values = new ArrayList<>();
+        for (String name : Objects.requireNonNullElse(
+                folder.toFile().list((parent, each) -> each.startsWith(hex(key))), new String[0])) {
+            try {
+                values.add(read(folder.resolve(name)));
+            } catch (IOException e) {
+                faults.accept(e);
+            }
+        }
+        values.removeIf(value -> !servers.contains(value.server()));
+        values.sort(Comparator.comparing(ReceivedValue::time));
+        return values;
+    }
+
+    ReceivedValue read(Path file) throws IOException {
         try (InputStream stream = Files.newInputStream(file)) {
             ByteString hash = ByteString.copyFrom(stream.readNBytes(HASH_BYTES));
             ByteString content = ByteString.copyFrom(stream.readNBytes(2 * LiveFrame.BYTES_MAX));
@@ -46,7 +65,7 @@ final class CacheFile {
         }
     }
 
-    void write(ReceivedValue value) throws IOException {
+    Path write(ReceivedValue value) throws IOException {
         ByteString.Output content = ByteString.newOutput();
         CodedOutputStream out = CodedOutputStream.newInstance(content);
         out.writeStringNoTag(value.server());
@@ -68,7 +87,9 @@ final class CacheFile {
                 content.writeTo(stream);
                 stream.getFD().sync();
             }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            String variant = hex(sha256(ByteString.copyFromUtf8(value.server()).concat(value.readBy())));
+            return Files.move(
+                    draft, folder.resolve(hex(key) + "-" + variant + ".revtree"), StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -82,8 +103,7 @@ final class CacheFile {
         }
     }
 
-    @Override
-    public String toString() {
-        return file.toString();
+    private static String hex(ByteString hash) {
+        return HexFormat.of().formatHex(hash.toByteArray(), 0, 12);
     }
 }

@@ -32,7 +32,7 @@ final class ClientSettings implements Cloneable {
 
     Duration timeout = Duration.ofSeconds(15);
     Secrets secrets = Secrets.REFUSE;
-    boolean isEffective;
+    boolean isEffective = true;
     boolean hasChildren = true;
 
     ClientSettings(List<String> urls) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param <M> the generated class of the node
  */
 public final class Live<M extends Message> implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Live.class);
+    static final Logger LOG = LoggerFactory.getLogger(Live.class);
 
     /** A listener has one task at a time, which bounds the threads. Idle ones end after a minute. */
     private static final Executor CALLS =

@@ -23,21 +23,16 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP client of the watches that trust the same authorities. It exists while one of them is open. Thread-safe. */
+/** The HTTP client of the watches that trust the same authorities. Its thread ends once it is garbage. Thread-safe. */
 final class LiveConnector {
     private static final int TEXT_BYTES_MAX = 16 << 10;
     private static final Pattern DETAIL = Pattern.compile("\"detail\":\\s*\"((?:[^\"\\\\]|\\\\.){0,500}+)");
 
     private final @Nullable Path caFile;
     private @Nullable HttpClient http;
-    private int users;
 
     LiveConnector(@Nullable Path caFile) {
         this.caFile = caFile;
-    }
-
-    synchronized void acquire() {
-        users++;
     }
 
     private synchronized HttpClient http() throws IOException {
@@ -125,17 +120,5 @@ final class LiveConnector {
             return "the server has no live values at this URL; upgrade it to release 0.5 or later, or correct the URL's path";
         }
         return detail.group(1).replaceAll("\\\\([\"\\\\])", "$1") + " (" + status + ")";
-    }
-
-    /** Ends the client's thread after the last watch. Before Java 21, only the garbage collector can. */
-    synchronized void release() {
-        if (--users == 0 && http != null) {
-            try {
-                HttpClient.class.getMethod("shutdownNow").invoke(http);
-            } catch (ReflectiveOperationException before21) {
-                // Dropping the reference is enough.
-            }
-            http = null;
-        }
     }
 }

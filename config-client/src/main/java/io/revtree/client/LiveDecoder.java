@@ -59,13 +59,14 @@ final class LiveDecoder<M extends Message> {
         return fingerprint;
     }
 
-    /** @param last the previous value, whose meaning the program is known to understand if it had the same class */
+    /** @param last the newest value that this version of the class has received, and whose meaning it is known to understand */
     M decode(ReceivedValue next, @Nullable ReceivedValue last) throws IOException {
         if (last == null || !last.types().equals(next.types())) {
             TypeFit fit = new TypeFit(descriptor, next.types());
-            if (last != null && last.readBy().equals(fingerprint)) {
+            if (last != null) {
                 fit.requireSameConversions(new TypeFit(descriptor, last.types()));
             }
+            fit.warnOfOtherNames();
         }
         M message = type.cast(parser.parseFrom(next.bytes()));
         if (secrets != ClientSettings.Secrets.KEEP_SEALED) {

@@ -3,17 +3,16 @@ package io.revtree.client;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +47,7 @@ final class NodeFollower<M extends Message> {
     // Used by the parser of a response while that is open, and otherwise by the thread.
     private final Map<String, String> faults = new LinkedHashMap<>();
     private @Nullable ReceivedValue held;
+    private @Nullable ReceivedValue understood;
     private Instant confirmed = Instant.now();
     private int failedRounds;
     private ByteString types = ByteString.EMPTY;
@@ -57,7 +57,7 @@ final class NodeFollower<M extends Message> {
         this.settings = settings;
         this.path = path;
         this.decoder = new LiveDecoder<>(type, settings.secrets);
-        String key = new TreeSet<>(settings.servers) + " " + settings.query(path) + " " + type.getName();
+        String key = settings.query(path) + " " + type.getName();
         this.cache = settings.cache == null ? null : new CacheFile(settings.cache, key);
         this.onValue = onValue;
         this.thread = daemon(this::run, "revtree-client " + path);
@@ -105,9 +105,11 @@ final class NodeFollower<M extends Message> {
 
     private void run() {
         String end = "the watch is closed";
-        settings.connector.acquire();
+
         try {
-            readCache();
+            if (cache != null) {
+                readCache(cache);
+            }
             while (!isStopped) {
                 for (String server : settings.servers) {
                     tryServer(server);
@@ -125,7 +127,7 @@ final class NodeFollower<M extends Message> {
             end = described(e);
             LOG.error("the watch of {} has failed", path, e);
         } finally {
-            settings.connector.release();
+
             staleness = new Staleness(confirmed, end);
             started.countDown();
         }
@@ -137,14 +139,17 @@ final class NodeFollower<M extends Message> {
         return random.nextLong(longest / 4, longest);
     }
 
-    private void readCache() {
-        try {
-            if (cache != null) {
-                hold(cache.read());
+    private void readCache(CacheFile files) {
+        Consumer<IOException> note = e -> faults.put("cache", "the cache " + settings.cache + ": " + described(e));
+        for (ReceivedValue cached : files.read(settings.servers, note)) {
+            try {
+                hold(cached);
+            } catch (IOException e) {
+                note.accept(e);
             }
-        } catch (IOException e) {
-            String fault = e instanceof NoSuchFileException ? "it does not exist yet" : described(e);
-            faults.put("cache", "the cache " + cache + ": " + fault);
+        }
+        if (held == null) {
+            faults.putIfAbsent("cache", "the cache " + settings.cache + " has no value of this watch");
         }
     }
 
@@ -193,7 +198,9 @@ final class NodeFollower<M extends Message> {
                     + "; if that server is gone for good, start the program without its URL");
         }
         hold(next);
-        if (staleness != null) {
+        if (!hasValue && !next.server().equals(settings.servers.get(0))) {
+            LOG.warn("{} follows {} instead of the first server, for as long as that answers", path, next.server());
+        } else if (staleness != null) {
             LOG.info("{} is current, from {}", path, next.server());
         }
         staleness = null;
@@ -214,14 +221,19 @@ final class NodeFollower<M extends Message> {
                     cache.write(next);
                 }
             } catch (IOException e) {
-                LOG.warn("{} is not cached in {}, so a start in an outage lacks it: {}", path, cache, described(e));
+                LOG.warn(
+                        "{} is not cached in {}, so a start in an outage lacks it: {}",
+                        path,
+                        settings.cache,
+                        described(e));
             }
             started.countDown();
         }
     }
 
     private void hold(ReceivedValue next) throws IOException {
-        value = decoder.decode(next, held);
+        value = decoder.decode(next, understood);
+        understood = next.readBy().equals(decoder.fingerprint()) ? next : understood;
         held = next;
         confirmed = next.time();
     }

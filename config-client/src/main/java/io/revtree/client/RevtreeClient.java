@@ -97,12 +97,13 @@ public final class RevtreeClient implements AutoCloseable {
     }
 
     /**
-     * Reads effective values, which include those that a node inherits. The token must be allowed to read the layers too.
+     * Reads only the values that nodes set themselves. By default, a value has the inherited ones too, whose layers the token must be
+     * allowed to read.
      *
      * @return a client with this option
      */
-    public RevtreeClient effective() {
-        return with(copy -> copy.isEffective = true);
+    public RevtreeClient ownValues() {
+        return with(copy -> copy.isEffective = false);
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The proof that a generated class reads the bytes of the stored types as they are meant. Fields are paired by number, so names may
@@ -27,6 +28,8 @@ final class TypeFit {
     private final Map<String, DescriptorProto> messages = new HashMap<>();
     private final Map<String, List<EnumValueDescriptorProto>> enums = new HashMap<>();
     private final Set<List<Object>> visited = new HashSet<>();
+
+    private final Set<String> unmatched = new TreeSet<>();
 
     /** The number of migrations that have converted each field of the class that the tree has. */
     private final Map<FieldDescriptor, Long> conversions = new LinkedHashMap<>();
@@ -62,14 +65,17 @@ final class TypeFit {
                 throw misfit(field, "was removed or moved by a migration");
             }
         }
+        own.getFields().forEach(field -> unmatched.add(field.getFullName()));
         for (FieldDescriptorProto other : stored.getFieldList()) {
             FieldDescriptor field = own.findFieldByNumber(other.getNumber());
             FieldDescriptor namesake = own.findFieldByName(other.getName());
-            if (field != null) {
-                compare(field, other);
-            } else if (namesake != null
-                    && stored.getFieldList().stream().noneMatch(each -> each.getNumber() == namesake.getNumber())) {
+            if (namesake != null && !namesake.equals(field)) {
                 throw misfit(namesake, "has another number in the tree");
+            } else if (field != null) {
+                compare(field, other);
+            }
+            if (namesake != null) {
+                unmatched.remove(namesake.getFullName());
             }
         }
     }
@@ -111,6 +117,13 @@ final class TypeFit {
                         + now.getKey().getFullName()
                         + "; once the program understands them, delete its cache and start it again");
             }
+        }
+    }
+
+    /** Such a field may be new or renamed, but also mistyped, or ahead of the migration that fills it. */
+    void warnOfOtherNames() {
+        if (!unmatched.isEmpty()) {
+            Live.LOG.warn("the tree lacks {}; each is unset, or has the value of the field with its number", unmatched);
         }
     }
 

@@ -6,6 +6,7 @@ import static io.revtree.client.ServedMall.awaitStale;
 import static io.revtree.client.ServedMall.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
@@ -15,8 +16,10 @@ import io.revtree.Schema;
 import io.revtree.client.mall.Shop;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +83,7 @@ class ChangedSchemasTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("misread")
     void aMigrationThatTheClassWouldMisreadKeepsTheValueAlsoAfterARestart(String reason, Migration migration) {
-        RevtreeClient cached = mall.client.cache(folder.resolve("cache"));
+        RevtreeClient cached = mall.client.ownValues().cache(folder.resolve("cache"));
         try (Live<Shop> shop = cached.watch(SHOP, Shop.class)) {
             mall.root.migrate(migration);
             awaitStale(shop, reason);
@@ -93,7 +96,7 @@ class ChangedSchemasTest {
 
     @Test
     void renamedFieldsArriveAndNewOnesAreLeftOut() throws Exception {
-        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        Live<Shop> shop = mall.client.ownValues().watch(SHOP, Shop.class);
         upgrade(schema(file -> {
             shop(file).getFieldBuilder(1).setName("limit");
             shop(file)
@@ -135,11 +138,46 @@ class ChangedSchemasTest {
 
     @Test
     void aMappingInALayerStopsTheWatchOfAnHeir() throws Exception {
-        Live<Shop> shop = mall.client.effective().watch(SHOP, Shop.class);
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
         mall.root.migrate(Migration.to(schema(file -> {})).map("Defaults.currency", "EUR", "euro"));
 
         awaitStale(shop, "values of mall.Shop.currency");
         assertThat(shop.get().getCurrency()).isEqualTo("EUR");
+    }
+
+    @Test
+    void onlyTheReleaseThatHasSeenTheUnmappedValuesRefusesTheMappedOnes() throws Exception {
+        Path cache = folder.resolve("cache");
+        RevtreeClient cached = mall.client.cache(cache);
+        cached.watch(SHOP, Shop.class).close();
+        mall.root.migrate(Migration.to(schema(file -> {})).map("Shop.mode", "a", "b"));
+        Path later = folder.resolve("later");
+        mall.client.cache(later).watch(SHOP, Shop.class).close();
+        Path earlier = folder.resolve("earlier");
+        copyAsAnotherRelease(cache, earlier);
+        copyAsAnotherRelease(later, cache);
+
+        assertThat(cached.watch(SHOP, Shop.class).get().getMode())
+                .as("after a rollback of the program")
+                .isEqualTo("a");
+        assertThat(mall.client.cache(earlier).watch(SHOP, Shop.class).get().getMode())
+                .as("after its upgrade")
+                .isEqualTo("b");
+    }
+
+    private void copyAsAnotherRelease(Path from, Path to) throws IOException {
+        List<String> servers = new ClientSettings(List.of(mall.url())).servers;
+        String watch = new ClientSettings(servers).query(SHOP) + " " + Shop.class.getName();
+        ReceivedValue value =
+                new CacheFile(from, watch).read(servers, Assertions::fail).get(0);
+        new CacheFile(to, watch)
+                .write(new ReceivedValue(
+                        value.server(),
+                        value.time(),
+                        value.sequence(),
+                        value.types(),
+                        value.bytes(),
+                        ByteString.EMPTY));
     }
 
     private void upgrade(Schema newer) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import io.revtree.client.mall.Shop;
 import io.revtree.client.mall.Tier;
 import io.revtree.client.mall.Till;
@@ -123,16 +122,15 @@ class ClientInputsTest {
     @Test
     void aDamagedOrForeignCacheIsRefused() throws Exception {
         CacheFile cache = new CacheFile(folder, "one");
-        cache.write(received(TYPES, ServedMall.FIRST.toByteString()));
-        Path file = Path.of(cache.toString());
+        Path file = cache.write(received(TYPES, ServedMall.FIRST.toByteString()));
         byte[] whole = Files.readAllBytes(file);
         for (int round = 0; round < 200; round++) {
             Files.write(file, damaged(whole));
-            assertThatThrownBy(cache::read, "seed %d", SEED).hasMessageContaining("damaged");
+            assertThatThrownBy(() -> cache.read(file), "seed %d", SEED).hasMessageContaining("damaged");
         }
         CacheFile other = new CacheFile(folder, "other");
-        Files.write(Path.of(other.toString()), whole);
-        assertThatThrownBy(other::read).hasMessageContaining("another watch");
+        Files.write(file, whole);
+        assertThatThrownBy(() -> other.read(file)).hasMessageContaining("another watch");
     }
 
     @Test
@@ -141,8 +139,7 @@ class ClientInputsTest {
         ReceivedValue value = received(TYPES, ServedMall.FIRST.toByteString());
         Callable<ReceivedValue> writer = () -> {
             CacheFile cache = new CacheFile(folder, "shared");
-            cache.write(value);
-            return cache.read();
+            return cache.read(cache.write(value));
         };
         ExecutorService threads = Executors.newFixedThreadPool(4);
         try {
@@ -161,15 +158,11 @@ class ClientInputsTest {
     }
 
     @Test
-    void aNewerClassMayAddFieldsAndKnowsOfMappingsButMayNotRenumber() throws Exception {
+    void aNewerClassMayAddFieldsButMayNotRenumber() throws Exception {
         ReceivedValue older = received(types(shop -> shop.removeField(1)), ByteString.EMPTY);
-        ByteString mapped = types(shop -> shop.getFieldBuilder(5)
-                .getOptionsBuilder()
-                .addUninterpretedOption(UninterpretedOption.newBuilder().setPositiveIntValue(1)));
 
         assertThat(decoder.decode(older, null).getMaxItems()).isZero();
-        assertThat(decoder.decode(received(mapped, ServedMall.FIRST.toByteString()), older))
-                .isEqualTo(ServedMall.FIRST);
+
         assertThatThrownBy(() -> decoder.decode(
                         received(types(shop -> shop.getFieldBuilder(1).setNumber(20)), ByteString.EMPTY), null))
                 .hasMessageContaining("another number");
@@ -199,5 +192,16 @@ class ClientInputsTest {
         assertThatThrownBy(() -> RevtreeClient.to(url))
                 .hasMessageContaining("https://")
                 .hasMessageNotContaining("sesame");
+    }
+
+    @Test
+    void aFieldWithTheNumberOfAnotherIsRefused() {
+        ByteString swapped = types(shop -> {
+            shop.getFieldBuilder(0).setName("mode");
+            shop.getFieldBuilder(5).setName("name");
+        });
+
+        assertThatThrownBy(() -> decoder.decode(received(swapped, ByteString.EMPTY), null))
+                .hasMessageContaining("mode has another number");
     }
 }

@@ -62,7 +62,7 @@ class LiveTest {
             mall.set(SHOP, "max_items", 2);
             await(() -> limit.get() == 2, limit::get);
 
-            mall.grant("read: ['/services/shop/**'], reveal: ['/services/shop']");
+            mall.grant("read: ['/services/shop/**', '/defaults'], reveal: ['/services/shop']");
             mall.set(SHOP, "password", "sesame");
             Live<Shop> withPassword = client.withoutCache().reveal().watch("/services/shop", Shop.class);
             assertThat(withPassword.get().getPassword()).isEqualTo("sesame");
@@ -77,8 +77,8 @@ class LiveTest {
 
     @Test
     void changesOfChildrenAndLayersArriveWhereTheyAreAskedFor() throws Exception {
-        Live<Shop> whole = mall.client.watch(SHOP, Shop.class);
-        Live<Shop> effective = mall.client.effective().withoutChildren().watch(SHOP, Shop.class);
+        Live<Shop> whole = mall.client.ownValues().watch(SHOP, Shop.class);
+        Live<Shop> effective = mall.client.withoutChildren().watch(SHOP, Shop.class);
         assertThat(whole.get()).isEqualTo(ServedMall.FIRST);
 
         mall.set("/defaults", "currency", "CHF");
@@ -88,7 +88,8 @@ class LiveTest {
         await(() -> whole.get().getTills(0).getMode().equals("b"), whole::get);
         assertThat(whole.get().hasCurrency()).isFalse();
         assertThat(effective.get().getTillsList()).isEmpty();
-        assertThat(mall.client.watch("/", Mall.class).get().getServices(0)).isEqualTo(whole.get());
+        assertThat(mall.client.ownValues().watch("/", Mall.class).get().getServices(0))
+                .isEqualTo(whole.get());
     }
 
     @Test
@@ -120,7 +121,7 @@ class LiveTest {
 
     @Test
     void closingEndsTheThreadsOfAllDerivedClientsAndKeepsTheValue() throws Exception {
-        Live<Till> till = mall.client.effective().watch(SHOP + "/tills/t", Till.class);
+        Live<Till> till = mall.client.watch(SHOP + "/tills/t", Till.class);
         till.onChange(value -> mall.client.close());
 
         awaitStale(till, "closed");
@@ -188,9 +189,14 @@ class LiveTest {
                 .hasMessageContaining("may not read all nodes below");
         assertThatThrownBy(() -> mall.client.withoutChildren().watch("/", Mall.class))
                 .hasMessageContaining("may not read /");
-        assertThatThrownBy(() -> mall.client.withoutChildren().effective().watch(SHOP, Shop.class))
+        assertThatThrownBy(() -> mall.client.withoutChildren().watch(SHOP, Shop.class))
                 .hasMessageContaining("403");
-        assertThat(mall.client.withoutChildren().watch(SHOP, Shop.class).get().getMaxItems())
+        assertThat(mall.client
+                        .withoutChildren()
+                        .ownValues()
+                        .watch(SHOP, Shop.class)
+                        .get()
+                        .getMaxItems())
                 .isEqualTo(1);
         assertThat(mall.client.watch(SHOP + "/tills/t", Till.class).get().getMode())
                 .isEqualTo("a");
@@ -208,6 +214,6 @@ class LiveTest {
 
         awaitItems(other, 2);
         awaitStale(shop, "may not read");
-        assertThat(shop.get()).isEqualTo(ServedMall.FIRST);
+        assertThat(shop.get()).isEqualTo(ServedMall.EFFECTIVE);
     }
 }

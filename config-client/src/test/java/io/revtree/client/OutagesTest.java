@@ -56,7 +56,7 @@ class OutagesTest {
         Message node = mall.root.get(SHOP);
         mall.root.remove(SHOP);
         awaitStale(shop, "404");
-        assertThat(shop.get()).isEqualTo(ServedMall.FIRST);
+        assertThat(shop.get()).isEqualTo(ServedMall.EFFECTIVE);
 
         mall.root.add("/services", node);
         awaitItems(shop, 1);
@@ -68,7 +68,7 @@ class OutagesTest {
         mall.tokens.remove("shop");
         mall.set(SHOP, "max_items", 2);
         awaitStale(shop, "401");
-        assertThat(shop.get()).isEqualTo(ServedMall.FIRST);
+        assertThat(shop.get()).isEqualTo(ServedMall.EFFECTIVE);
 
         Files.writeString(mall.token, mall.tokens.add("shop", Role.READ));
         awaitItems(shop, 2);
@@ -155,8 +155,14 @@ class OutagesTest {
         Live<Shop> restarted = cached.watch(SHOP, Shop.class);
         assertThat(restarted.get().getMaxItems()).isEqualTo(2);
         assertThat(restarted.staleSince()).isPresent();
-        assertThatThrownBy(() -> cached.effective().watch(SHOP, Shop.class))
-                .hasMessageContainingAll(mall.url(), "no server answers", "does not exist yet");
+        assertThatThrownBy(() -> cached.ownValues().watch(SHOP, Shop.class))
+                .hasMessageContainingAll(mall.url(), "no server answers", "has no value");
+        try (RevtreeClient more =
+                        RevtreeClient.to(mall.url() + "/second", mall.url()).cache(folder.resolve("cache"));
+                RevtreeClient other = RevtreeClient.to(mall.url() + "/second").cache(folder.resolve("cache"))) {
+            assertThat(more.watch(SHOP, Shop.class).staleSince()).isPresent();
+            assertThatThrownBy(() -> other.watch(SHOP, Shop.class)).hasMessageContaining("has no value");
+        }
     }
 
     @Test

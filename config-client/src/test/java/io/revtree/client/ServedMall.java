@@ -42,6 +42,8 @@ final class ServedMall implements AutoCloseable {
             .addTills(Till.newBuilder().setName("t").setMode("a"))
             .build();
 
+    static final Shop EFFECTIVE = FIRST.toBuilder().setCurrency("EUR").build();
+
     final FaultyStore store = FaultyStore.over(KvStores.open("memory:" + UUID.randomUUID()), 1);
     final ConfigRoot root;
     final TokenFile tokens;

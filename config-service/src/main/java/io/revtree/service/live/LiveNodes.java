@@ -75,7 +75,7 @@ public final class LiveNodes {
 
         public Version version(Query query, Permit permit) {
             // The tree has the hashes of own values alone.
-            Object hash = query.isEffective
+            Object hash = query.isEffective && !whole.schema().layers().isEmpty()
                     ? sha256(sealed(query, permit))
                     : readable(query, permit).revision(query.path, query.depth());
             return new Version(ReaderTypes.of(whole, query.path, query.hasChildren, query.isEffective), hash);
