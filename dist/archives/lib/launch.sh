@@ -72,7 +72,11 @@ elif [ "$(files)" != "$(cat "$archive.files" 2>/dev/null)" ]; then
     { rm -rf "$archive" "$archive.new" && files >"$archive.files"; } 2>/dev/null || :
     archive=
 elif [ ! -f "$archive" ]; then
-    make_archive </dev/null >/dev/null 2>&1 &
+    # For a redirected function, dash keeps copies of the caller's pipes open, so $(revtree …) would wait for the archive.
+    (
+        exec </dev/null >/dev/null 2>&1
+        make_archive
+    ) &
     archive=
 fi
 
