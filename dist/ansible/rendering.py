@@ -88,7 +88,8 @@ def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.N
     errors: dict[tuple[str, str], list[str]] = defaultdict(list)
     changes: dict[tuple[str, str], list[str]] = defaultdict(list)
     files = sorted(old.keys() | new.keys())
-    if unused := set(options.templates) - {template for template, _ in files}:
+    unused = set(options.templates) - {template for template, _ in files}
+    if not files:
         raise Refusal(f"{min(unused)} has no host on either side; check both patterns and --group-by")
     for template, host in files:
         was, becomes = old.get((template, host), ""), new.get((template, host), "")
@@ -102,6 +103,7 @@ def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.N
     judged = [*new.values(), *([] if options.allow_repair else old.values())]
     has_passed = all(isinstance(result, str) for result in judged)
     summary = [f"Rendering passed: {sum(map(len, changes.values()))} of {len(files)} files differ." if has_passed else "Rendering FAILED."]
+    summary += [f"WARNING: {template} has no host on either side, and was not rendered." for template in sorted(unused)]
     edited = [host for host in sorted(before.keys() | after.keys()) if before.get(host) != after.get(host)]
     shown = {host for hosts in [*errors.values(), *changes.values()] for host in hosts}
     if unseen := [host for host in edited if host not in shown]:

@@ -11,6 +11,7 @@ import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.check.gate.Candidate;
+import io.revtree.internal.check.gate.ChangeHash;
 import io.revtree.internal.check.gate.RuleBook;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
@@ -146,6 +147,11 @@ final class CoreBridge implements Bridge {
     @Override
     public boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting) {
         return change instanceof GuardedChange guarded && guarded.mayUncoverSecret(waiting);
+    }
+
+    @Override
+    public String heirsDigest(CommitGuard.Change change) {
+        return ChangeHash.ofHeirs(((GuardedChange) change).trees());
     }
 
     @Override

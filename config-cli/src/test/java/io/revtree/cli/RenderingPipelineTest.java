@@ -244,6 +244,19 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    void aHostThatChangesDuringTheRunIsNotApproved() throws Exception {
+        asAnna("set /groups/web mtu=9000 --propose");
+        beforeCommand = name -> {
+            if (name.equals("comment")) {
+                onMain("set", "/hosts/h1", "motd=meanwhile");
+            }
+        };
+
+        assertThat(job(1).err()).contains("run this again");
+        assertThat(approvers()).isEmpty();
+    }
+
+    @Test
     void aProposalWithConflictsIsLeftAlone() throws Exception {
         asAnna("set /groups/web mtu=9000 --propose");
         onMain("set", "/groups/web", "mtu=1400");

@@ -34,7 +34,12 @@ class HeirReviewTest {
     private Review approve(String host) {
         Proposals owner = fleet.as(
                         host,
-                        new Grant(List.of("/**"), List.of(), List.of(), List.of("/hosts/" + host), Grant.ALL_BRANCHES))
+                        new Grant(
+                                List.of("/groups/core", "/hosts/" + host),
+                                List.of(),
+                                List.of(),
+                                List.of("/hosts/" + host),
+                                Grant.ALL_BRANCHES))
                 .proposals();
         return owner.approve(
                 id, Objects.requireNonNull(owner.review(id, 0).change().changeId()), 0);
@@ -43,7 +48,9 @@ class HeirReviewTest {
     @Test
     void eachHeirWhoseValuesChangeNeedsItsApproval() {
         assertThatThrownBy(() -> approve("h3")).hasMessageContaining("lacks the right");
-        assertThat(approve("h1").waiting().get(0).paths()).containsExactly("/hosts/h2");
+        approve("h1");
+        assertThat(fleet.admin().proposals().review(id, 0).waiting().get(0).paths())
+                .containsExactly("/hosts/h2");
         assertThat(approve("h2").proposal().status()).isEqualTo(Proposal.Status.READY);
     }
 
@@ -61,5 +68,22 @@ class HeirReviewTest {
         assertThat(rita.review(id, 0).comments())
                 .extracting(Review.Comment::text)
                 .containsExactly("two hosts");
+    }
+
+    @Test
+    void aCheckIsRepeatedWhenAChangedHeirGetsAnyOtherValue() {
+        fleet.protections.add(new Protection("main", List.of("/hosts/h1"), 0, List.of("token:h1")));
+        approve("h1");
+        approve("h2");
+        fleet.commit("/hosts/h3", "note=keeps its own MTU");
+        assertThat(fleet.admin().proposals().review(id, 0).approvals()).allMatch(each -> each.whyVoid() == null);
+
+        fleet.commit("/hosts/h1", "note=may break its template");
+
+        assertThat(fleet.admin().proposals().review(id, 0).approvals())
+                .filteredOn(each -> each.whyVoid() != null)
+                .extracting(Review.Approval::approver)
+                .containsExactly("h1");
+        assertThat(approve("h1").approvals()).allMatch(each -> each.whyVoid() == null);
     }
 }

@@ -178,7 +178,7 @@ class LayerRightsTest {
                         .proposals()
                         .review(id, 0)
                         .whyNotApprove())
-                .contains("may not read all protected nodes");
+                .contains("lacks the right");
         assertThat(fleet.as("bob", GROUPS, HOSTS, approving("/groups/*"))
                         .proposals()
                         .review(id, 0)

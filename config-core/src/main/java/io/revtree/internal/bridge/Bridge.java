@@ -239,6 +239,9 @@ public interface Bridge {
     /** Returns all places of a region that {@link CommitGuard.Change#firstEffectiveChange} can find, in a change that the core has made. */
     Collection<ChangedPlace> places(CommitGuard.Change change, Region in);
 
+    /** Returns a digest of all values that the changed heirs have before such a change; empty without inheritance. */
+    String heirsDigest(CommitGuard.Change change);
+
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);
 

@@ -76,10 +76,10 @@ final class ApprovalTally {
         int approvals = protection.approvals();
         List<Who> required = new ArrayList<>(protection.required());
         for (Permit each : approvers) {
-            if (place.isIn(each.approvable())) {
+            if (Approvers.counts(each, place)) {
                 Identity approver = each.caller();
                 required.removeIf(who -> who.matches(approver));
-                approvals -= approver.issuer() == null && isRequiredToken(new Who.Token(approver.name())) ? 0 : 1;
+                approvals -= Approvers.isCheck(each) ? 0 : 1;
             }
         }
         return new Lack(place, Math.max(0, approvals), required);

@@ -12,6 +12,7 @@ import io.revtree.proposal.ProposalRecords;
 import io.revtree.service.Review;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Permit;
+import io.revtree.service.access.Who;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,15 +90,16 @@ final class Approvers {
             return name + " has the role read, and approving needs the role write";
         } else if (change.firstChange(Region.ALL, approver.readable()) != null) {
             return name + " may not read all of the change, as an approver must";
-        } else if (touched.stream()
-                .anyMatch(each -> change.firstEffectiveChange(each.region(), approver.readable()) != null)) {
-            return name + " may not read all protected nodes that inherit the change, as an approver must";
         }
         Region own = approver.approvable();
-        boolean mayApprove = own == Region.ALL
-                || (own != Region.NONE
-                        && (judged().isEmpty() || judged().stream().anyMatch(place -> place.isIn(own))));
+        boolean mayApprove = own != Region.NONE
+                && (judged().isEmpty() || judged().stream().anyMatch(place -> counts(approver, place)));
         return mayApprove ? null : name + " lacks the right to approve the changed paths";
+    }
+
+    /** Returns whether an approval counts at a place. A team approves a shared layer for its own heirs, without seeing the others. */
+    static boolean counts(Permit approver, ChangedPlace place) {
+        return place.isIn(approver.approvable()) && place.isIn(approver.readable());
     }
 
     /** Returns the places that approvals are for: the protected ones, or all if none is protected. */
@@ -123,6 +125,8 @@ final class Approvers {
     private @Nullable String judge(Approval approval) {
         if (!ChangeId.parse(ProposalRecords.changeOf(approval)).equals(id)) {
             return "the change is not the one that " + approval.getApprover() + " has approved";
+        } else if (!approval.getHeirs().isEmpty() && !approval.getHeirs().equals(Bridge.CORE.heirsDigest(change))) {
+            return "other values of the changed nodes differ since " + approval.getApprover() + " has checked them";
         }
         Permit approver = permitOf(approval);
         return approver == null ? "the login of " + approval.getApprover() + " was removed" : whyNot(approver);
@@ -192,10 +196,16 @@ final class Approvers {
         return issuer.isEmpty() || user.isEmpty() ? "" : issuer.get(0) + " " + user.get(0);
     }
 
+    /** Returns whether an approver is a token that a protection requires. */
+    static boolean isCheck(Permit approver) {
+        return approver.caller().issuer() == null
+                && approver.required().contains(new Who.Token(approver.caller().name()));
+    }
+
     /** Returns the record of the caller's approval. Release 0.4 finds a partial one void, whatever its access file grants. */
     Approval approval(ChangeId approved) {
         Identity approver = caller.caller();
-        boolean isWhole = judged().stream().allMatch(place -> place.isIn(caller.approvable()));
+        boolean isWhole = judged().stream().allMatch(place -> counts(caller, place));
         Login.Builder login = Login.newBuilder()
                 .setRole(approver.ceiling().name())
                 .setIssuer(Objects.requireNonNullElse(approver.issuer(), ""))
@@ -208,6 +218,7 @@ final class Approvers {
                 .setApprover(approver.name())
                 .setChange(isWhole ? approved.toString() : NO_CHANGE)
                 .setPartialChange(isWhole ? "" : approved.toString())
+                .setHeirs(isCheck(caller) ? Bridge.CORE.heirsDigest(change) : "")
                 .setLogin(login)
                 .build();
     }

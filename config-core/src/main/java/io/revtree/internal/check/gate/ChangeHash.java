@@ -14,7 +14,7 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the id of a change, as "Change id" in docs/format.md defines it. The cost follows the change. */
-final class ChangeHash {
+public final class ChangeHash {
 
     private static final byte[] EMPTY = new byte[0];
 
@@ -53,6 +53,17 @@ final class ChangeHash {
             }
         });
         return new ChangeId(BlobId.of(hash.digest.digest()));
+    }
+
+    /** Returns a digest of the whole earlier state of the heirs that change, of which a change id has only the changed fields. */
+    public static String ofHeirs(EffectiveChange trees) {
+        ChangeHash hash = new ChangeHash();
+        trees.forEachHeir(heir -> {
+            if (!heir.keepsOwn()) {
+                hash.add(heir.ownBefore());
+            }
+        });
+        return trees.inherits() ? BlobId.of(hash.digest.digest()).toString() : "";
     }
 
     /** Returns one side of a change: the own fields of a node, or the hash of a whole container without keys. */
