@@ -3,13 +3,17 @@
 import functools
 import mmap
 import os
+import re
 from typing import Any, Callable, NoReturn
 
-from tree_inventory import as_template
+from tree_inventory import Node, as_template, variables
 
 UNTRIED, MISSED, REACHED = range(3)
 NEEDS_FLEET = "needs the other hosts, which this call lacks; start the reconciler with --read and the container of the hosts"
 PLAY_HOSTS = ("ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch", "play_hosts")
+USUAL_FACTS = ("facts hostname fqdn nodename domain default_ipv4 default_ipv6 all_ipv4_addresses all_ipv6_addresses interfaces eth0 local"
+               " distribution os_family").split()
+REFUSED_LOGIN = re.compile("Permission denied|incorrect password|Host key verification failed|Failed to authenticate")
 
 
 def around(owner: type, method: str, wrapper: Callable[..., Any]) -> None:
@@ -18,7 +22,22 @@ def around(owner: type, method: str, wrapper: Callable[..., Any]) -> None:
     setattr(owner, method, lambda self, *args, **named: wrapper(functools.partial(original, self), self, *args, **named))
 
 
-def refuse_partial_views(has_fleet: bool) -> None:
+def unavailable(name: str, reason: str) -> Any:
+    """Returns a value whose use fails a task. Unlike an undefined variable, it is not hidden by the filter default."""
+    return as_template(f"{{{{ undef() | mandatory('{name} {reason}') }}}}")
+
+
+def fill_localhost(inventory: Any, target: Node, of_all: Node | None, templates: bool) -> None:
+    """Gives the implicit localhost the variables of the group all. If the call lacks these, any variable of the target may be one."""
+    if "localhost" not in inventory.hosts:
+        reason = "may come from the group all, which this call lacks; start the reconciler with --read /groups/all"
+        unknown = {name: unavailable(name, reason) for name in target if name.isidentifier() and not name.startswith("ansible_")}
+        localhost = inventory.get_host("localhost")
+        localhost.vars = {**(unknown if of_all is None else variables(of_all, templates)), **localhost.vars}
+        localhost.vars.pop("groups", None)
+
+
+def refuse_partial_views(target: str, has_fleet: bool) -> None:
     """Makes a task fail where it would take the one host of this call for the whole fleet."""
     from ansible.errors import AnsibleError
     from ansible.inventory.manager import InventoryManager
@@ -40,11 +59,18 @@ def refuse_partial_views(has_fleet: bool) -> None:
         found = original(*args, **named)
         for scope in found, found.get("vars", {}):
             for name in reasons.keys() & scope.keys():
-                # Unlike an undefined variable, this error passes through the filter default.
-                scope[name] = as_template(f"{{{{ undef() | mandatory('{name} {reasons[name]}') }}}}")
+                scope[name] = unavailable(name, reasons[name])
+        return found
+
+    def raw_get(original: Any, _: Any, host: str) -> Any:
+        found = original(host)
+        if isinstance(found, dict) and host not in (target, "localhost") and not found.get("ansible_facts"):
+            reason = "of another host is not gathered in a driver; store that value in the tree, or use delegate_facts"
+            found.update({name: unavailable(name, reason) for name in map("ansible_".__add__, USUAL_FACTS) if not found.get(name)})
         return found
 
     around(VariableManager, "get_vars", get_vars)
+    around(HostVars, "raw_get", raw_get)
 
 
 class HostRun:
@@ -94,8 +120,8 @@ class HostRun:
         if host == self.host and self.contact[0] != REACHED:
             try:
                 original("echo", sudoable=False, executable=named.get("executable"))
-            except AnsibleConnectionFailure:
-                self.contact[0] = MISSED
+            except AnsibleConnectionFailure as fault:
+                self.contact[0] = REACHED if REFUSED_LOGIN.search(str(fault)) else MISSED
                 raise
             self.contact[0] = REACHED
         return original(*args, **named)

@@ -204,4 +204,20 @@ class AnsibleConverterTest {
         assertThat(run.code()).isNotZero();
         assertThat(folder.resolve("converted")).doesNotExist();
     }
+
+    @Test
+    void localhostKeepsItsVariablesAndOtherLossesAreNamed() throws Exception {
+        AnsibleProject project = new AnsibleProject(folder);
+        project.file("inv/hosts", "[web]\nw1\n[eu:children]\nweb");
+        project.file("inv/group_vars/all.yml", "{stage: prod, url: '{{ stage }}', acl: {b: 1, a: 2}}");
+        project.file("inv/group_vars/os_Debian.yml", "pkg: apache2");
+
+        assertThat(project.adopt("-i inv"))
+                .contains("os_Debian.yml", "web: eu", "matters:\n  acl")
+                .doesNotContain("all.yml");
+
+        ProgramRun run = project.fromTree("", "ansible localhost -m debug -a var=stage");
+        assertThat(run.out()).contains("prod");
+        assertThat(run.err()).contains("url looks like a template");
+    }
 }

@@ -217,7 +217,7 @@ class AnsibleDriverTest extends AnsibleLab {
             69 | --absent-exit 69   | {hosts: web, vars: OFF, tasks: [debug: , group_by: key=x, ping: ]}
             69 | Connection refused | {hosts: web, vars: OFF, ignore_unreachable: true, tasks: [ping: , debug: ]}
             69 | not reached        | {hosts: localhost, tasks: [ping: ]}, {hosts: web, vars: OFF, tasks: [ping: ]}
-            2  | in the middle      | {hosts: localhost, tasks: [raw: echo]}, {hosts: web, vars: OFF, tasks: [ping: ]}
+            65 | in the middle      | {hosts: localhost, tasks: [raw: echo]}, {hosts: web, vars: OFF, tasks: [ping: ]}
             2  | in the middle      | {hosts: web, tasks: [ping: , {ping: , vars: OFF}]}
             2  | in the middle      | {hosts: web, ignore_unreachable: true, tasks: [ping: , {ping: , vars: OFF, loop: [1]}]}
             2  | on localhost       | {hosts: web, tasks: [{ping: , delegate_to: localhost, vars: OFF}]}
@@ -226,6 +226,8 @@ class AnsibleDriverTest extends AnsibleLab {
             2  | no_log             | {hosts: web, tasks: [{fail: , no_log: true}]}
             2  | no_such_module     | {hosts: web, tasks: [no_such_module: ]}
             2  | missing.yml        | {hosts: web, tasks: [include_tasks: missing.yml]}
+            65 | task 'restart'     | {hosts: web, tasks: [{raw: echo, notify: restart}], handlers: [{name: restart, fail: }]}
+            2  | --read /groups/all | {hosts: localhost, tasks: [debug: {var: role is defined}]}
             65 | has no task for h1 | {hosts: db, tasks: [ping: ]}, {hosts: localhost, tasks: [debug: ]}
             0  | ''                 | {hosts: web, tasks: [{fail: , ignore_errors: true}, {block: [fail: ], rescue: [debug: ]}]}
             0  | ''                 | {hosts: web, gather_facts: true, tasks: [meta: refresh_inventory, {ping: , delegate_to: localhost, run_once: true}]}
@@ -279,5 +281,28 @@ class AnsibleDriverTest extends AnsibleLab {
         assertThat(call(CALL.replace("{},", "{\"/hosts\": [{\"id\": \"h1\"}]},"), "", 65)
                         .err())
                 .contains("--key");
+    }
+
+    @Test
+    void aHostThatRefusesTheLoginIsNotAbsent() throws Exception {
+        String ssh = program("denying-ssh", "#!/bin/sh\necho 'Permission denied (publickey).' >&2; exit 255");
+        tasks("{ping: , vars: {ansible_connection: ssh, ansible_ssh_executable: " + ssh + "}}");
+
+        assertThat(call(CALL, "", 2).err()).contains("Permission denied");
+    }
+
+    @Test
+    void localhostHasTheVariablesOfAllButOtherHostsHaveNoFacts() throws Exception {
+        String call = """
+   {"path": "/hosts/h1", "wanted": {"groups": ["web"]}, "removed": false, "attempt": 1, "native": true,
+    "reads": {"/groups/all": {"stage": "prod"}, "/hosts": [{"name": "h1", "groups": ["web"]}, {"name": "h2"}]}}""";
+        template("{{ hostvars.localhost.stage }}");
+        call(call, "", 0);
+
+        for (String fact : List.of("ansible_facts.hostname", "ansible_default_ipv4")) {
+            template("{{ hostvars.h2." + fact + " is defined }}");
+            assertThat(call(call, "", 2).err()).contains("not gathered");
+        }
+        assertThat(folder.resolve("h1.conf")).hasContent("prod");
     }
 }

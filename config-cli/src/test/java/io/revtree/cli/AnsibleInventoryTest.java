@@ -154,4 +154,11 @@ class AnsibleInventoryTest {
             shell.attempt(FIND).fails(1, "may not read");
         }
     }
+
+    @Test
+    void anAccessFileIsCheckedAgainstATreeWithLayers() {
+        Path access = shell.revtree.file("access.yaml", "rules: [{who: ['token:reader'], read: [/hosts/*]}]");
+
+        assertThat(shell.attempt("revtree access check " + access).code()).isZero();
+    }
 }

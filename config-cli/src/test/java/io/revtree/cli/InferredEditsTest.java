@@ -19,9 +19,8 @@ class InferredEditsTest {
     InferredEditsTest(@TempDir Path folder) {
         revtree = new CommandLineRun(folder);
         revtree.file("hosts/a.yaml", "{release: null, password: null, env: null, url: 'https://a'}");
-        String hosts = revtree.file("hosts/b.yaml", "{release: new, password: Xy7-kq0, env: {a: b}}")
-                .getParent()
-                .toString();
+        revtree.file("hosts/b.yaml", "{release: new, password: Xy7-kq0, env: {a: b}}");
+        String hosts = folder.resolve("hosts").toString();
         Path schema = revtree.file("fleet.proto", revtree.run("infer", hosts).out());
         revtree.run(
                         "init",

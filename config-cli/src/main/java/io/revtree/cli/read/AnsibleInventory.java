@@ -7,10 +7,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
 import io.revtree.FieldPath;
+import io.revtree.FoundNode;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.TreeState;
+import io.revtree.service.text.Text;
 import io.revtree.service.value.NodeValues;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,13 +23,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer of an inventory script to Ansible's {@code --list}. It keeps the text of all hosts until it is printed, so that a refusal
  * leaves no partial inventory. Not thread-safe.
  */
 final class AnsibleInventory {
+    private static final String ALL = "/groups/all";
+
     private final TreeState state;
     private final JsonCodec codec;
     private final List<FieldPath> groupBy;
@@ -37,12 +43,15 @@ final class AnsibleInventory {
     private final Set<String> allHosts = new LinkedHashSet<>();
     private final Map<String, Set<String>> hostsByGroup = new TreeMap<>(Map.of("all", allHosts));
     private final Set<FieldDescriptor> seenFields = new HashSet<>();
+    private String variablesOfAll = "";
+    private @Nullable String unevaluated;
 
-    AnsibleInventory(TreeState state, JsonCodec codec, List<String> groupBy, AnsibleValues values) {
+    AnsibleInventory(
+            TreeState state, JsonCodec codec, List<String> groupBy, boolean allowsTemplates, boolean isRevealed) {
         this.state = state;
         this.codec = codec;
         this.groupBy = groupBy.stream().map(NodeValues::path).toList();
-        this.values = values;
+        this.values = new AnsibleValues(allowsTemplates, isRevealed, place -> unevaluated = place);
     }
 
     /** Adds a node as the host that the end of its path names. */
@@ -65,6 +74,19 @@ final class AnsibleInventory {
             if (value.value() != null && value.field() != null) {
                 addEmptyGroups(value.field());
             }
+        }
+    }
+
+    /** Gives the group all the values of the layer with that name. Ansible's implicit localhost has no others. */
+    void addDefaults(String pattern, Function<FoundNode, Message> revealing) {
+        Schema schema = state.schema();
+        if (!allHosts.isEmpty()
+                && schema.typesOf(pattern).stream()
+                        .allMatch(type -> schema.layers()
+                                .getOrDefault(type.getFullName(), List.of())
+                                .contains(ALL))) {
+            variablesOfAll =
+                    ",\"vars\":" + values.variables(ALL, revealing.apply(new FoundNode(ALL, state.get(ALL, 0))), codec);
         }
     }
 
@@ -111,11 +133,16 @@ final class AnsibleInventory {
         if (allHosts.isEmpty()) {
             note.accept("no node matches, so the inventory has no hosts");
         }
+        if (unevaluated != null) {
+            note.accept(Text.plain(unevaluated)
+                    + " looks like a template, and stays a text; add --templates to evaluate such texts");
+        }
         lines.accept("{");
         hostsByGroup.forEach((group, hosts) -> {
             JsonArray names = new JsonArray();
             hosts.forEach(names::add);
-            lines.accept(new JsonPrimitive(group) + ":{\"hosts\":" + names + "},");
+            lines.accept(new JsonPrimitive(group) + ":{\"hosts\":" + names + (group.equals("all") ? variablesOfAll : "")
+                    + "},");
         });
         lines.accept("\"_meta\":{\"hostvars\":{");
         for (int i = 0; i < hostLines.size(); i++) {

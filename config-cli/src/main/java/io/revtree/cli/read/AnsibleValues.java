@@ -6,6 +6,7 @@ import io.revtree.SealedText;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.service.text.Text;
+import java.util.function.Consumer;
 
 /**
  * The translation of native values into the JSON of Ansible, which evaluates every text that lacks a mark, and obeys keys that begin
@@ -13,8 +14,9 @@ import io.revtree.service.text.Text;
  *
  * @param allowsTemplates true to leave texts unmarked
  * @param isRevealed true if the secrets were asked for in the clear
+ * @param onTemplate gets the place of each text that looks like a template, and is marked as plain
  */
-record AnsibleValues(boolean allowsTemplates, boolean isRevealed) {
+record AnsibleValues(boolean allowsTemplates, boolean isRevealed, Consumer<String> onTemplate) {
 
     /** Returns the variables of a node as a JSON object. */
     String variables(String path, Message node, JsonCodec codec) {

@@ -1,5 +1,6 @@
 package io.revtree.cli.read;
 
+import com.google.protobuf.Message;
 import io.revtree.FoundNode;
 import io.revtree.cli.command.StoreAddress;
 import io.revtree.cli.command.TreeConnection;
@@ -14,6 +15,7 @@ import io.revtree.service.table.TableExport;
 import io.revtree.service.text.Text;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -132,12 +134,13 @@ public final class FindCommand extends RevealingCommand {
         }
         Search search = new Search(pattern, arguments, null);
         if (isInventory()) {
-            SharedSecrets secrets = new SharedSecrets(content);
-            AnsibleInventory inventory = new AnsibleInventory(
-                    state, tree.service().nativeCodec(0), groupBy, new AnsibleValues(allowsTemplates, reveals()));
+            Function<FoundNode, Message> values = reveals() ? new SharedSecrets(content)::revealed : FoundNode::message;
+            AnsibleInventory inventory =
+                    new AnsibleInventory(state, tree.service().nativeCodec(0), groupBy, allowsTemplates, reveals());
             try (Stream<FoundNode> nodes = state.find(search)) {
-                nodes.forEach(node -> inventory.add(node.path(), reveals() ? secrets.revealed(node) : node.message()));
+                nodes.forEach(node -> inventory.add(node.path(), values.apply(node)));
             }
+            inventory.addDefaults(pattern, values);
             // Only a terminal needs the search for control characters, which takes a tenth of the time.
             inventory.print(terminal().interactive() ? out::line : line -> out.exact(line + "\n"), this::note);
             return;

@@ -90,6 +90,9 @@ final class HostVariables implements JsonSink {
         if (values.allowsTemplates()) {
             out.scalar(text);
         } else {
+            if (AnsibleValues.looksLikeTemplate(text.getAsString())) {
+                values.onTemplate().accept(place);
+            }
             out.beginObject();
             out.name(UNSAFE);
             out.scalar(text);

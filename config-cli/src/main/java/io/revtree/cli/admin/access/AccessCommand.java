@@ -92,9 +92,10 @@ public final class AccessCommand extends ServiceCommand {
             branches = tree.service().refs(RefKind.BRANCH).keySet();
         }
         // Rights follow from the schema alone, so an empty tree decides as the real one does.
+        Schema.Builder unchecked = schema.toBuilder().rules(false);
+        schema.layers().keySet().forEach(unchecked::inherits);
         try (KvStore memory = KvStores.open("memory:");
-                ConfigRoot empty = ConfigRoot.builder(
-                                memory, schema.toBuilder().rules(false).build())
+                ConfigRoot empty = ConfigRoot.builder(memory, unchecked.build())
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
             AccessRules rules = read(new Patterns(empty, schema, this::note));
             noteIdleProtections(rules, branches);
