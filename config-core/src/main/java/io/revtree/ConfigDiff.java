@@ -109,7 +109,7 @@ public final class ConfigDiff {
                 of(both.from(), both.to(), states.schemas, states.rules, states.similar).states, limits, refusal);
     }
 
-    ComparedTrees whole() {
+    private ComparedTrees whole() {
         return at(ConfigPath.ROOT);
     }
 

@@ -5,7 +5,6 @@ import io.revtree.internal.bridge.ChangedPlace;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.SecretRoutes;
 import io.revtree.internal.check.secrets.TreeSecrets;
-import io.revtree.internal.commit.repository.ComparedTrees;
 import io.revtree.internal.tree.diff.ChangeSearch;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.inherit.EffectiveNode;
@@ -123,7 +122,7 @@ record GuardedChange(
                 && trees.inherits()
                 && new SecretRoutes(secrets)
                         .cross(
-                                new ComparedTrees(trees.before(), trees.after()),
-                                () -> waiting.get().map(ConfigDiff::whole));
+                                trees,
+                                () -> waiting.get().map(diff -> diff.asChange().trees()));
     }
 }

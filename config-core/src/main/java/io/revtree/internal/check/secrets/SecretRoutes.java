@@ -2,9 +2,9 @@ package io.revtree.internal.check.secrets;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
-import io.revtree.internal.commit.repository.ComparedTrees;
 import io.revtree.internal.proto.option.Inheritance;
 import io.revtree.internal.proto.schema.NodeType;
+import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodeWalk;
 import java.util.Collections;
@@ -41,7 +41,7 @@ public final class SecretRoutes {
     }
 
     /** Returns whether a change and one of some others may decide on the secrets of one heir. The others are read only if needed. */
-    public boolean cross(ComparedTrees change, Supplier<Stream<ComparedTrees>> others) {
+    public boolean cross(EffectiveChange change, Supplier<Stream<EffectiveChange>> others) {
         Set<LazyPath> ours = holding.isEmpty() ? Set.of() : changedBy(change);
         return !ours.isEmpty()
                 && others.get()
@@ -54,17 +54,18 @@ public final class SecretRoutes {
         return nodes.stream().anyMatch(node -> inheritance.isLayer(node.type().fullName()));
     }
 
-    private Set<LazyPath> changedBy(ComparedTrees change) {
+    private Set<LazyPath> changedBy(EffectiveChange change) {
         Set<LazyPath> nodes = new HashSet<>();
-        new NodeWalk(change.to().context().rootType(), type -> true).between(change.from(), change.to(), pair -> {
-            LazyPath place = pair.place().typedBy(secrets.context().rootType());
-            if (place != null
-                    && !pair.keepsOwn()
-                    && !routes(place.type(), pair.ownBefore())
-                            .equals(routes(place.type(), pair.reversed().ownBefore()))) {
-                nodes.add(place);
-            }
-        });
+        new NodeWalk(change.after().context().rootType(), type -> true)
+                .between(change.before(), change.after(), pair -> {
+                    LazyPath place = pair.place().typedBy(secrets.context().rootType());
+                    if (place != null
+                            && !pair.keepsOwn()
+                            && !routes(place.type(), pair.ownBefore())
+                                    .equals(routes(place.type(), pair.reversed().ownBefore()))) {
+                        nodes.add(place);
+                    }
+                });
         return nodes;
     }
 
