@@ -42,10 +42,10 @@ public final class SecretRoutes {
 
     /** Returns whether a change and one of some others may decide on the secrets of one heir. The others are read only if needed. */
     public boolean cross(EffectiveChange change, Supplier<Stream<EffectiveChange>> others) {
-        Set<LazyPath> ours = holding.isEmpty() ? Set.of() : changedBy(change);
+        Set<LazyPath> ours = holding.isEmpty() ? Set.of() : changedBy(change, false);
         return !ours.isEmpty()
                 && others.get()
-                        .map(this::changedBy)
+                        .map(waiting -> changedBy(waiting, true))
                         .anyMatch(theirs -> !theirs.isEmpty()
                                 && (hasLayer(ours) || hasLayer(theirs) || !Collections.disjoint(ours, theirs)));
     }
@@ -54,12 +54,16 @@ public final class SecretRoutes {
         return nodes.stream().anyMatch(node -> inheritance.isLayer(node.type().fullName()));
     }
 
-    private Set<LazyPath> changedBy(EffectiveChange change) {
+    private Set<LazyPath> changedBy(EffectiveChange change, boolean isWaiting) {
         Set<LazyPath> nodes = new HashSet<>();
         new NodeWalk(change.after().context().rootType(), type -> true)
                 .between(change.before(), change.after(), pair -> {
                     LazyPath place = pair.place().typedBy(secrets.context().rootType());
+                    // A rollback removes an added heir, or keeps all of it.
                     if (place != null
+                            && (!isWaiting
+                                    || pair.before() != null
+                                    || inheritance.isLayer(place.type().fullName()))
                             && !pair.keepsOwn()
                             && !routes(place.type(), pair.ownBefore())
                                     .equals(routes(place.type(), pair.reversed().ownBefore()))) {
