@@ -16,6 +16,7 @@ public final class Access {
 
     private final ConfigRoot root;
     private final @Nullable Supplier<AccessPolicy> policies;
+    private final Supplier<Patterns> binding;
     private final Callers current;
     private volatile @Nullable BoundPolicy bound;
     private volatile boolean isServed;
@@ -37,10 +38,21 @@ public final class Access {
      * @throws IllegalStateException if a protection has a wrong pattern
      */
     public Access(ConfigRoot root, @Nullable Supplier<AccessPolicy> policies, Callers current) {
+        this(root, policies, () -> new Patterns(root), current);
+    }
+
+    private Access(
+            ConfigRoot root, @Nullable Supplier<AccessPolicy> policies, Supplier<Patterns> binding, Callers current) {
         this.root = root;
         this.policies = policies;
+        this.binding = binding;
         this.current = current;
-        this.bound = policies == null ? null : new BoundPolicy(policies.get(), new Patterns(root));
+        this.bound = policies == null ? null : new BoundPolicy(policies.get(), binding.get());
+    }
+
+    /** Returns the source for trying one policy without a server, with patterns that are bound already. */
+    public static Access trying(AccessPolicy policy, Patterns patterns) {
+        return new Access(patterns.root(), () -> policy, () -> patterns, caller -> caller);
     }
 
     /** Returns the source for a tree without a policy, whose callers keep their roles. */
@@ -88,7 +100,7 @@ public final class Access {
         AccessPolicy policy = policies.get();
         BoundPolicy known = bound;
         if (known == null || known.policy != policy) {
-            known = new BoundPolicy(policy, new Patterns(root));
+            known = new BoundPolicy(policy, binding.get());
             bound = known;
             if (isServed) {
                 introduce(known);

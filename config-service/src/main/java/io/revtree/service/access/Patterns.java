@@ -48,6 +48,11 @@ public final class Patterns {
         this.schema = stored;
     }
 
+    /** Returns the root to whose schema the patterns are bound. */
+    public ConfigRoot root() {
+        return root;
+    }
+
     /**
      * Checks one pattern.
      *

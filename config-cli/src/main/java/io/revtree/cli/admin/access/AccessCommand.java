@@ -97,16 +97,17 @@ public final class AccessCommand extends ServiceCommand {
         try (KvStore memory = KvStores.open("memory:");
                 ConfigRoot empty = ConfigRoot.builder(memory, unchecked.build())
                         .create(DynamicMessage.getDefaultInstance(schema.root()))) {
-            AccessRules rules = read(new Patterns(empty, schema, this::note));
+            Patterns patterns = new Patterns(empty, schema, this::note);
+            AccessRules rules = read(patterns);
             noteIdleProtections(rules, branches);
-            new Access(empty, () -> rules, same -> same).warnings().forEach(each -> note(Text.plain(each)));
+            Access.trying(rules, patterns).warnings().forEach(each -> note(Text.plain(each)));
             if (path == null) {
                 report(rules, out);
                 return;
             }
             String place = empty.head().canonicalPath(path).toString();
             Identity identity = caller.identity(rules.issuers());
-            Decision decision = new Decision(empty, rules, identity, branch, place);
+            Decision decision = new Decision(patterns, rules, identity, branch, place);
             printRules(rules, identity, out);
             for (Right each : Right.values()) {
                 print(each.key(), decision.explain(each), out);

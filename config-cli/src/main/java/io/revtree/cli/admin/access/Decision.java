@@ -1,6 +1,5 @@
 package io.revtree.cli.admin.access;
 
-import io.revtree.ConfigRoot;
 import io.revtree.Region.Extent;
 import io.revtree.server.policy.AccessRules;
 import io.revtree.server.policy.AccessRules.Protect;
@@ -12,6 +11,7 @@ import io.revtree.service.access.Audit;
 import io.revtree.service.access.Grant;
 import io.revtree.service.access.Identity;
 import io.revtree.service.access.Identity.Ceiling;
+import io.revtree.service.access.Patterns;
 import io.revtree.service.access.Permit;
 import io.revtree.service.access.Protection;
 import io.revtree.service.text.Text;
@@ -31,7 +31,7 @@ final class Decision {
 
     private static final Identity WRITER = new Identity("", Ceiling.WRITE);
 
-    private final ConfigRoot root;
+    private final Patterns patterns;
     private final AccessRules file;
     private final Identity caller;
     private final String branch;
@@ -41,8 +41,8 @@ final class Decision {
     /** The rules for the caller, each with the rights that it alone would give on any branch. */
     private final Map<Rule, Allowed> byRule = new LinkedHashMap<>();
 
-    Decision(ConfigRoot root, AccessRules file, Identity caller, String branch, String path) {
-        this.root = root;
+    Decision(Patterns patterns, AccessRules file, Identity caller, String branch, String path) {
+        this.patterns = patterns;
         this.file = file;
         this.caller = caller;
         this.branch = branch;
@@ -62,11 +62,11 @@ final class Decision {
     }
 
     private Permit permit(AccessPolicy policy, Identity who) {
-        return new Access(root, () -> policy, same -> same).permit(who, Audit.NONE);
+        return Access.trying(policy, patterns).permit(who, Audit.NONE);
     }
 
     private Extent drivable(AccessPolicy policy, String reconciler) {
-        return permit(policy, caller).drivable(reconciler).extent(root.head(), path);
+        return permit(policy, caller).drivable(reconciler).extent(patterns.root().head(), path);
     }
 
     private Stream<String> reconcilers() {
