@@ -43,7 +43,6 @@ public final class Live<M extends Message> implements AutoCloseable {
     Live(ClientSettings settings, String path, Class<M> type, Consumer<Live<M>> onClose) {
         this.path = path;
         this.onClose = onClose;
-
         this.follower = new NodeFollower<>(settings, path, type, () -> listeners.forEach(Listener::wake));
         follower.start();
     }
@@ -104,7 +103,6 @@ public final class Live<M extends Message> implements AutoCloseable {
     @Override
     public void close() {
         listeners.clear();
-
         follower.stop();
         onClose.accept(this);
     }

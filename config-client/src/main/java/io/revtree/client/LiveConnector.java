@@ -72,7 +72,6 @@ final class LiveConnector {
         }
         try {
             var response = http().send(request.build(), HttpResponse.BodyHandlers.ofPublisher());
-
             String type = response.headers().firstValue("Content-Type").orElse("no content type");
             if (response.statusCode() == 200 && type.startsWith("application/vnd.revtree.live")) {
                 response.body().subscribe(frames);
@@ -101,7 +100,9 @@ final class LiveConnector {
     private static String token(Path file) throws IOException {
         String token;
         try (InputStream in = Files.newInputStream(file)) {
-            token = new String(in.readNBytes(TEXT_BYTES_MAX), StandardCharsets.UTF_8).strip();
+            // A token is ASCII, so UTF-16 and byte order marks add only bytes that it cannot have.
+            token = new String(in.readNBytes(TEXT_BYTES_MAX), StandardCharsets.ISO_8859_1);
+            token = token.replaceAll("^[\\xEF\\xBB\\xBF\\xFE\\xFF]+|\\x00", "").strip();
         } catch (IOException e) {
             throw new IOException("the token file " + file + " cannot be read: " + e, e);
         }

@@ -2,6 +2,7 @@ package io.revtree.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Internal;
@@ -64,29 +65,41 @@ final class LiveDecoder<M extends Message> {
         if (last == null || !last.types().equals(next.types())) {
             TypeFit fit = new TypeFit(descriptor, next.types());
             if (last != null) {
-                fit.requireSameConversions(new TypeFit(descriptor, last.types()));
+                fit.refuseNewConversions(new TypeFit(descriptor, last.types()));
             }
             fit.warnOfOtherNames();
         }
         M message = type.cast(parser.parseFrom(next.bytes()));
-        if (secrets != ClientSettings.Secrets.KEEP_SEALED) {
-            refuseSealed(message);
-        }
+        check(message);
         return message;
     }
 
-    private void refuseSealed(Message message) throws IOException {
+    /** Refuses sealed texts, and the values of enums that the class lacks. */
+    private void check(Message message) throws IOException {
+        // The parser keeps no unknown field but the value of a closed enum, for which a getter would return the
+        // default.
+        for (int number : message.getUnknownFields().asMap().keySet()) {
+            refuseEnum(message.getDescriptorForType().findFieldByNumber(number));
+        }
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
             for (Object value : field.getValue() instanceof List<?> list ? list : List.of(field.getValue())) {
                 if (value instanceof Message inner) {
-                    refuseSealed(inner);
-                } else if (isSealed(value)) {
+                    check(inner);
+                } else if (value instanceof EnumValueDescriptor named && named.getIndex() < 0) {
+                    refuseEnum(field.getKey());
+                } else if (secrets != ClientSettings.Secrets.KEEP_SEALED && isSealed(value)) {
                     throw new IOException(field.getKey().getFullName() + " is a sealed secret; "
                             + (secrets == ClientSettings.Secrets.REVEAL
-                                    ? "the token lacks the right to reveal it, or the server its key"
+                                    ? "give the token the right to reveal it, and the server its key; if it has lost its mark, set it again"
                                     : "call reveal(), or keepSealed() if the program does not use it"));
                 }
             }
+        }
+    }
+
+    private static void refuseEnum(@Nullable FieldDescriptor field) throws IOException {
+        if (field != null) {
+            throw TypeFit.misfit(field, "has a value that its enum lacks");
         }
     }
 

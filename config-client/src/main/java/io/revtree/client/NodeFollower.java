@@ -105,7 +105,6 @@ final class NodeFollower<M extends Message> {
 
     private void run() {
         String end = "the watch is closed";
-
         try {
             if (cache != null) {
                 readCache(cache);
@@ -127,7 +126,6 @@ final class NodeFollower<M extends Message> {
             end = described(e);
             LOG.error("the watch of {} has failed", path, e);
         } finally {
-
             staleness = new Staleness(confirmed, end);
             started.countDown();
         }
@@ -239,7 +237,6 @@ final class NodeFollower<M extends Message> {
     }
 
     private static String described(Throwable fault) {
-
         return fault.getClass() == IOException.class ? String.valueOf(fault.getMessage()) : fault.toString();
     }
 }

@@ -109,13 +109,13 @@ final class TypeFit {
         }
     }
 
-    /** Refuses values that a migration has mapped since an earlier value, although their types still fit. */
-    void requireSameConversions(TypeFit earlier) throws IOException {
+    /** Refuses values that a migration has mapped since an earlier value, although their types still fit. A restored tree has fewer. */
+    void refuseNewConversions(TypeFit earlier) throws IOException {
         for (Map.Entry<FieldDescriptor, Long> now : conversions.entrySet()) {
-            if (!earlier.conversions.getOrDefault(now.getKey(), now.getValue()).equals(now.getValue())) {
-                throw new IOException("a migration has converted the values of "
+            if (now.getValue() > earlier.conversions.getOrDefault(now.getKey(), Long.MAX_VALUE)) {
+                throw new IOException("a migration has converted or dropped values of "
                         + now.getKey().getFullName()
-                        + "; once the program understands them, delete its cache and start it again");
+                        + "; once the program is ready for that, delete its cache and start it again");
             }
         }
     }
@@ -127,7 +127,7 @@ final class TypeFit {
         }
     }
 
-    private static IOException misfit(FieldDescriptor field, String problem) {
+    static IOException misfit(FieldDescriptor field, String problem) {
         return new IOException(
                 field.getFullName() + " " + problem + "; build the program with the tree's present schema");
     }

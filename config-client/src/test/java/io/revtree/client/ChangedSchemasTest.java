@@ -10,10 +10,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.EnumDescriptor;
 import io.revtree.ConfigRoot;
 import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.client.mall.Shop;
+import io.revtree.client.mall.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,6 +111,24 @@ class ChangedSchemasTest {
         awaitItems(shop, 2);
         assertThat(shop.get())
                 .isEqualTo(ServedMall.FIRST.toBuilder().setMaxItems(2).build());
+    }
+
+    @Test
+    void aNewValueOfAnEnumIsHeldBackOnlyWhileTheNodeHasIt() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        upgrade(schema(file ->
+                file.getEnumTypeBuilder(0).addValueBuilder().setName("PLATINUM").setNumber(3)));
+        EnumDescriptor tier = mall.root.head().schema().root().getFile().findEnumTypeByName("Tier");
+        mall.set(SHOP, "max_items", 2);
+        awaitItems(shop, 2);
+
+        mall.set(SHOP, "tier", tier.findValueByName("PLATINUM"));
+        awaitStale(shop, "mall.Shop.tier has a value that its enum lacks");
+        assertThat(shop.get().getTier()).isEqualTo(Tier.GOLD);
+
+        mall.set(SHOP, "tier", tier.findValueByName("SILVER"));
+        awaitItems(shop, 2);
+        assertThat(shop.get().getTier()).isEqualTo(Tier.SILVER);
     }
 
     @Test

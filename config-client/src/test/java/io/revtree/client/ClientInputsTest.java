@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.revtree.client.mall.Shop;
 import io.revtree.client.mall.Tier;
@@ -91,6 +92,34 @@ class ClientInputsTest {
                     .as("seed %d, round %d: %s", SEED, round, fault)
                     .isTrue();
         }
+    }
+
+    @Test
+    void aClosedEnumDoesNotFallBackToItsDefault() {
+        ByteString types = FileDescriptorProto.newBuilder()
+                .addMessageType(FieldDescriptorProto.getDescriptor().toProto())
+                .build()
+                .toByteString();
+        ByteString label9 = ByteString.copyFrom(new byte[] {FieldDescriptorProto.LABEL_FIELD_NUMBER << 3, 9});
+
+        assertThatThrownBy(() -> new LiveDecoder<>(FieldDescriptorProto.class, ClientSettings.Secrets.KEEP_SEALED)
+                        .decode(received(types, label9), null))
+                .hasMessageContaining("label has a value that its enum lacks");
+    }
+
+    @Test
+    void aTreeThatIsRestoredToBeforeAMappingIsFollowed() throws Exception {
+        ByteString value = ServedMall.FIRST.toByteString();
+        ReceivedValue unmapped = received(TYPES, value);
+        ReceivedValue mapped = received(
+                types(shop -> shop.getFieldBuilder(5)
+                        .getOptionsBuilder()
+                        .addUninterpretedOptionBuilder()
+                        .setPositiveIntValue(1)),
+                value);
+
+        assertThat(decoder.decode(unmapped, mapped)).isEqualTo(ServedMall.FIRST);
+        assertThatThrownBy(() -> decoder.decode(mapped, unmapped)).hasMessageContaining("values of mall.Shop.mode");
     }
 
     /** Parses bytes that arrive in random pieces. */

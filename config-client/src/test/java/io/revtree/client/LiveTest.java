@@ -162,7 +162,8 @@ class LiveTest {
         assertThatThrownBy(() -> mall.client.reveal().cache(folder).watch(SHOP, Shop.class))
                 .hasMessageContaining("withoutCache");
         mall.grant("read: ['/**'], reveal: ['/defaults']");
-        assertThatThrownBy(() -> mall.client.reveal().watch("/", Mall.class)).hasMessageContaining("lacks the right");
+        assertThatThrownBy(() -> mall.client.reveal().watch("/", Mall.class))
+                .hasMessageContaining("the right to reveal");
     }
 
     @Test

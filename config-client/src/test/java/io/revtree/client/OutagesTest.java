@@ -16,6 +16,7 @@ import io.revtree.store.tck.FaultyStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,6 +188,15 @@ class OutagesTest {
             assertThatThrownBy(() -> secure.client.caFile(mall.token).watch(SHOP, Shop.class))
                     .hasMessageContaining("PEM");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aTokenFileFromWindowsIsRead(String charset) throws Exception {
+        String token = Files.readString(mall.token).strip();
+        Files.write(mall.token, ("\uFEFF" + token + "\r\n").getBytes(Charset.forName(charset)));
+
+        assertThat(mall.client.watch(SHOP, Shop.class).get()).isEqualTo(ServedMall.EFFECTIVE);
     }
 
     @Test

@@ -98,6 +98,20 @@ class ClientBeanTest {
     }
 
     @Test
+    void aMistypedUrlIsNamedAndAnEmptyOneSwitchesTheClientOff() {
+        ApplicationContextRunner withToken = new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(RevtreeClientAutoConfiguration.class))
+                .withPropertyValues("revtree.client.token-file=token");
+
+        withToken
+                .withPropertyValues("revtree.client.urls=" + url)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("revtree.client.url is not"));
+        withToken
+                .withPropertyValues("revtree.client.url=")
+                .run(context -> assertThat(context).doesNotHaveBean(RevtreeClient.class));
+    }
+
+    @Test
     void aClientAndATreeAreIndependent() {
         ApplicationContextRunner withTree =
                 runner.withPropertyValues("revtree.url=memory:", "revtree.root-type=" + Network.class.getName());

@@ -30,7 +30,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * servers must not take all their readers out of service.
  */
 @AutoConfiguration
-@Conditional(RevtreeClientAutoConfiguration.HasUrl.class)
+@Conditional(RevtreeClientAutoConfiguration.IsConfigured.class)
 @EnableConfigurationProperties(RevtreeClientProperties.class)
 public final class RevtreeClientAutoConfiguration {
     RevtreeClientAutoConfiguration() {}
@@ -38,6 +38,10 @@ public final class RevtreeClientAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     RevtreeClient revtreeClient(RevtreeClientProperties properties) {
+        if (properties.url().isEmpty()) {
+            throw new IllegalStateException(
+                    "revtree.client.token-file is set, but revtree.client.url is not; name the servers there");
+        }
         RevtreeClient client = RevtreeClient.to(properties.url().toArray(String[]::new));
         client = path(properties.tokenFile()).map(client::tokenFile).orElse(client);
         client = path(properties.caFile()).map(client::caFile).orElse(client);
@@ -69,15 +73,19 @@ public final class RevtreeClientAutoConfiguration {
         return Map.of("watches", watches.size(), "stale", stale);
     }
 
-    /** Unlike {@code ConditionalOnProperty}, this condition also finds a list in YAML. */
-    static final class HasUrl extends SpringBootCondition {
+    /**
+     * Unlike {@code ConditionalOnProperty}, this condition also finds a list in YAML. An empty URL switches the client off. A missing one
+     * beside a token is a mistake, which the bean names.
+     */
+    static final class IsConfigured extends SpringBootCondition {
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            boolean isSet = Binder.get(context.getEnvironment())
-                            .bind("revtree.client.url", String[].class)
-                            .orElse(new String[0])
-                            .length
-                    > 0;
+            Binder binder = Binder.get(context.getEnvironment());
+            String token =
+                    binder.bind("revtree.client.token-file", String.class).orElse("");
+            boolean isSet = binder.bind("revtree.client.url", String[].class)
+                    .map(urls -> urls.length > 0)
+                    .orElse(!token.isBlank());
             return new ConditionOutcome(isSet, "revtree.client.url is " + (isSet ? "set" : "not set"));
         }
     }
