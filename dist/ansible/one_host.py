@@ -4,6 +4,7 @@ import functools
 import mmap
 import os
 import re
+from pathlib import Path
 from typing import Any, Callable, NoReturn
 
 from tree_inventory import Node, as_template, variables
@@ -37,8 +38,15 @@ def fill_localhost(inventory: Any, target: Node, of_all: Node | None, templates:
         localhost.vars.pop("groups", None)
 
 
+def mark_missing_files(inventory: Any) -> None:
+    """Makes a task fail that needs the inventory's place. Ansible would skip such an entry of vars_files, and use a role's defaults."""
+    for host in inventory.hosts.values():
+        for name in "inventory_dir", "inventory_file":
+            host.vars[name] = unavailable(name, f"does not exist in a driver; use playbook_dir, or give the driver -e {name}=PATH")
+
+
 def refuse_partial_views(target: str, has_fleet: bool) -> None:
-    """Makes a task fail where it would take the one host of this call for the whole fleet."""
+    """Makes a task fail where it would take the one host of this call for the whole fleet, or miss variables that lie in files."""
     from ansible.errors import AnsibleError
     from ansible.inventory.manager import InventoryManager
     from ansible.vars.hostvars import HostVars
@@ -55,7 +63,10 @@ def refuse_partial_views(target: str, has_fleet: bool) -> None:
         around(InventoryManager, "get_host", lambda get, _, name: get(name) or refuse(f"the reference to {name}"))
         around(InventoryManager, "_apply_subscript", lambda _, __, hosts, index: refuse("a pattern with an index") if index else hosts)
 
-    def get_vars(original: Any, _: Any, *args: Any, **named: Any) -> Any:
+    def get_vars(original: Any, manager: Any, *args: Any, **named: Any) -> Any:
+        for kind in ("group_vars", "host_vars") if named.get("play") else ():
+            if any((folder := Path(manager._loader.get_basedir(), kind)).glob("[!.]*")):
+                raise AnsibleError(f"{folder} would be ignored; bring it into the tree with convert --playbook-dir, and move it away")
         found = original(*args, **named)
         for scope in found, found.get("vars", {}):
             for name in reasons.keys() & scope.keys():

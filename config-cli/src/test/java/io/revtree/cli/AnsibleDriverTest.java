@@ -40,7 +40,7 @@ class AnsibleDriverTest extends AnsibleLab {
                 transport = local
                 interpreter_python = /usr/bin/python3
                 gathering = explicit
-                inventory = old.ini
+                inventory = old/hosts
                 log_path = ansible.log
                 fact_caching = jsonfile
                 fact_caching_connection = facts
@@ -50,9 +50,9 @@ class AnsibleDriverTest extends AnsibleLab {
                 [diff]
                 always = true
                 """);
-        cli.file("old.ini", "[web]\nh1 mtu=1\nold");
-        cli.file("group_vars/web.yml", "mtu: 2\nstale: true");
-        cli.file("host_vars/h1.yml", "mtu: 3");
+        cli.file("old/hosts", "[web]\nh1 mtu=1\nold");
+        cli.file("old/group_vars/web.yml", "mtu: 2\nstale: true");
+        cli.file("old/host_vars/h1.yml", "mtu: 3");
     }
 
     @AfterEach
@@ -236,6 +236,33 @@ class AnsibleDriverTest extends AnsibleLab {
         playbook("[" + plays + "]");
 
         assertThat(call(CALL, "", code).err()).contains(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group_vars", "plays/host_vars"})
+    void variablesBesideAPlaybookAreNotLostInSilence(String place) throws Exception {
+        cli.file("plays/web.yml", "[{hosts: web, tasks: [copy: {content: x, dest: ./h1.conf}]}]");
+        playbook("[{hosts: web, tasks: [debug: ]}, import_playbook: plays/web.yml]");
+        cli.file(place + "/h1.yml", "role: core");
+
+        assertThat(call(CALL, "", 2).err()).contains(place + " would be ignored", "--playbook-dir");
+        assertThat(folder.resolve("plays/h1.conf")).doesNotExist();
+    }
+
+    @Test
+    void aFileOfVariablesBesideTheInventoryIsNotSkipped() throws Exception {
+        cli.file("old/prod.yml", "word: real");
+        playbook("""
+                - hosts: web
+                  vars: {word: changeme}
+                  vars_files: ['{{ inventory_dir }}/prod.yml']
+                  tasks: [copy: {content: '{{ word }}', dest: ./h1.conf}]
+                """);
+
+        assertThat(call(CALL, "", 2).err()).contains("-e inventory_dir=PATH");
+        assertThat(folder.resolve("h1.conf")).doesNotExist();
+        call(CALL, "-e inventory_dir=old", 0);
+        assertThat(folder.resolve("h1.conf")).hasContent("real");
     }
 
     @Test
