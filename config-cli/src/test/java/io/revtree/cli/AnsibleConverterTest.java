@@ -171,6 +171,21 @@ class AnsibleConverterTest {
     }
 
     @Test
+    void aLaterImportIsOneCommitSoNoHostGetsAHalfState() throws Exception {
+        AnsibleProject project = new AnsibleProject(folder);
+        project.file("hosts.yml", "{all: {vars: {db: test}}, web: {vars: {db: prod}, hosts: {w: }}}");
+        project.adopt("-i hosts.yml");
+        project.file(
+                "hosts.yml",
+                "{all: {vars: {db: test}}, web: {hosts: {w: {db: prod}}}, cache: {vars: {size: 1}, hosts: {c: }}}");
+
+        project.adopt("-i hosts.yml");
+
+        assertThat(project.shell.run("revtree diff main~1 main").out())
+                .contains("/groups/web db", "/hosts/w db", "/groups/cache", "/hosts/c");
+    }
+
+    @Test
     void differencesAreNamedAndAFolderIsNotReused() throws Exception {
         AnsibleProject project = new AnsibleProject(folder);
         project.file(

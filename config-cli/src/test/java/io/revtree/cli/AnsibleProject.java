@@ -57,7 +57,7 @@ final class AnsibleProject {
         return run;
     }
 
-    /** Converts an inventory, runs the printed commands, and returns the findings. A tree that exists gets only the imports. */
+    /** Converts an inventory, runs the printed commands, and returns the findings. A tree that exists gets only the import. */
     String adopt(String options) throws IOException, InterruptedException {
         boolean isNew = !Files.exists(shell.revtree.store());
         ProgramRun converted = run("rm -rf converted; home/share/ansible/convert " + options + " \"$PWD/converted\"");

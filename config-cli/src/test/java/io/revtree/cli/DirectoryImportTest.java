@@ -44,6 +44,26 @@ class DirectoryImportTest {
     }
 
     @Test
+    void subdirectoriesAreImportedIntoTheContainersOfTheRootTogetherOrNotAtAll() {
+        String before = revtree.run("export").out();
+        revtree.file("in/README", "");
+        revtree.file("in/devices/olt-9.yaml", "vlan: 9");
+        revtree.file("in/logical-devices/l9.yaml", "colour: red");
+        assertThat(revtree.run("import", directory).err()).contains("l9.yaml:1:", "nothing was committed");
+        assertThat(revtree.run("export").out()).isEqualTo(before);
+
+        revtree.file("in/sites/faro.yaml", "racks: 2");
+        Result extended = revtree.run("import", directory, "--extend");
+
+        assertThat(extended.code()).as(extended.err()).isZero();
+        assertThat(extended.err()).contains("skipped", "README");
+        assertThat(revtree.run("export", "--at", "main~1").out()).isEqualTo(before);
+        revtree.run("get", "/devices/olt-9", "--field", "vlan").prints("9");
+        revtree.run("get", "/logical_devices/l9", "--field", "colour").prints("red");
+        revtree.run("get", "/sites/faro", "--field", "racks").prints("2");
+    }
+
+    @Test
     void aNameCanBeAKeyOfSeveralFields() {
         revtree.file("in/olt-1,9.yaml", "");
         revtree.run("import", directory, "/logical_devices/l/ports").commit();

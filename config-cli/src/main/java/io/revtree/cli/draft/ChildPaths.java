@@ -31,6 +31,16 @@ public record ChildPaths(Schema schema) {
         return String.join("/", segments).replaceFirst("/\\*$", "");
     }
 
+    /** Returns the child field of the root that has a name in any spelling, or else the name for a new one. */
+    public String rootField(String name) {
+        String snake = InferredNames.snake(name);
+        return root().children().stream()
+                .map(PathDeclaration::name)
+                .filter(each -> InferredNames.folded(each).equals(InferredNames.folded(snake)))
+                .findFirst()
+                .orElse(snake);
+    }
+
     /** Returns the declaration of a name; null if it is new. */
     public @Nullable PathDeclaration find(String name) {
         return name.isEmpty() ? root() : parent(name).child(field(name));

@@ -297,11 +297,6 @@ final class InputScan {
             String longer = InferredNames.snake(path.getName(path.getNameCount() - 2) + "_" + name);
             name = takenNames.contains(InferredNames.folded(name)) || stored.find(longer) != null ? longer : name;
         }
-        String free = InferredNames.numbered(name, "_", each -> takenNames.add(InferredNames.folded(each)));
-        return stored.root().children().stream()
-                .map(PathDeclaration::name)
-                .filter(each -> InferredNames.folded(each).equals(InferredNames.folded(free)))
-                .findFirst()
-                .orElse(free);
+        return stored.rootField(InferredNames.numbered(name, "_", each -> takenNames.add(InferredNames.folded(each))));
     }
 }

@@ -69,6 +69,16 @@ public final class SchemaExtender {
         return sources(List.of(directory), path);
     }
 
+    /** Returns the schema for the files of directories, each in the container of the root that has its name. */
+    public ExtendedSchema directories(List<Path> directories) {
+        List<InferredChild> children = List.of();
+        for (Path each : directories) { // the scan adds them up
+            String container = paths.rootField(String.valueOf(each.getFileName()));
+            children = scan.read(List.of(each), container, name -> tables.read(name, terminal.in()));
+        }
+        return extended(children, directories.stream().map(Path::toString).toList(), null);
+    }
+
     /** Returns the schema for a document at a path, whose last field may be new. */
     public ExtendedSchema document(String name, JsonSource text, String path) {
         try {

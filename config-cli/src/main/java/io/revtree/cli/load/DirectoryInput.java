@@ -7,6 +7,7 @@ import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.Schema;
 import io.revtree.Violation;
+import io.revtree.cli.draft.ChildPaths;
 import io.revtree.cli.infer.ExtendedSchema;
 import io.revtree.cli.infer.SchemaExtender;
 import io.revtree.cli.terminal.CommandFault;
@@ -27,6 +28,7 @@ import io.revtree.service.text.Text;
 import io.revtree.service.value.ParsedValue;
 import io.revtree.service.value.SourceLocation;
 import io.revtree.service.value.SourceMap;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +39,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A directory whose YAML and JSON files each replace or add one child of a container. The name of a file is the child's key. */
+/**
+ * A directory whose YAML and JSON files each replace or add one child of a container. The name of a file is the child's key. For the root,
+ * the directory has one such subdirectory for each container, so that layers and their heirs change in one commit.
+ */
 final class DirectoryInput implements ImportInput {
     private final Path directory;
     private final Consumer<List<String>> withMarkup;
@@ -57,26 +62,60 @@ final class DirectoryInput implements ImportInput {
 
     @Override
     public ExtendedSchema schema(SchemaExtender extender, String path) {
-        return extender.directory(directory, path);
+        List<Path> parts = subdirectories(path);
+        return parts.isEmpty() ? extender.directory(directory, path) : extender.directories(parts);
+    }
+
+    /** Returns the directories for the containers of the root; none if the directory itself is for a container. */
+    private List<Path> subdirectories(String path) {
+        List<Path> entries = ConfigPath.parse(path).isRoot() ? DocumentFiles.entries(directory) : List.of();
+        return entries.stream().anyMatch(DocumentFiles::isDocument)
+                ? List.of()
+                : entries.stream().filter(Files::isDirectory).toList();
     }
 
     @Override
     public Outcome put(String path, ImportTarget tree) {
         maps.clear();
+        List<Edit> edits = new ArrayList<>();
+        List<Path> clearing = new ArrayList<>();
+        DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
+        List<Path> parts = subdirectories(path);
+        if (parts.isEmpty()) {
+            read(directory, path, tree, reader, edits, clearing);
+        } else {
+            noteSkipped(
+                    DocumentFiles.entries(directory).stream()
+                            .filter(entry -> !parts.contains(entry))
+                            .toList(),
+                    "only the subdirectories are imported");
+            ChildPaths fields = new ChildPaths(tree.state().schema());
+            for (Path part : parts) {
+                read(part, "/" + fields.rootField(String.valueOf(part.getFileName())), tree, reader, edits, clearing);
+            }
+        }
+        reader.refuseErrors(
+                directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
+        withMarkup.accept(reader.withMarkup());
+        if (!clearing.isEmpty() && !isDryRun) {
+            confirm(clearing);
+        }
+        return tree.write(edits);
+    }
 
+    /** Adds the edits for one container, and the empty files that would clear a node. */
+    private void read(
+            Path source, String path, ImportTarget tree, DocumentFiles reader, List<Edit> edits, List<Path> clearing) {
         TypedPath place = tree.state().place(path);
         Schema schema = tree.state().schema();
         PathDeclaration declared = PathDeclaration.of(schema, place.path());
         if (!place.isContainer() || declared.keyFields().isEmpty()) {
             throw notKeyed(place, declared);
         }
-        List<Path> files = files();
-        if (files.size() > tree.state().editsMax()) {
-            throw Write.tooManyEdits(files.size());
+        List<Path> files = files(source);
+        if (edits.size() + files.size() > tree.state().editsMax()) {
+            throw Write.tooManyEdits(edits.size() + files.size());
         }
-        List<Edit> edits = new ArrayList<>();
-        List<Path> clearing = new ArrayList<>();
-        DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
         reader.readChildren(files, written -> {
             boolean isEmpty = written.members().isEmpty();
             ChildFile file = written.asNode(place.type());
@@ -102,13 +141,6 @@ final class DirectoryInput implements ImportInput {
             }
             edits.add(new Edit.Put(child.toString(), node, true));
         });
-        reader.refuseErrors(
-                directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
-        withMarkup.accept(reader.withMarkup());
-        if (!clearing.isEmpty() && !isDryRun) {
-            confirm(clearing);
-        }
-        return tree.write(edits);
     }
 
     /** A failed generator leaves an empty file, and a driver would pass that on to the device. */
@@ -136,21 +168,25 @@ final class DirectoryInput implements ImportInput {
         }
     }
 
-    private List<Path> files() {
-        List<Path> files = new ArrayList<>();
-        List<Path> others = new ArrayList<>();
-        DocumentFiles.entries(directory)
-                .forEach(entry -> (DocumentFiles.isDocument(entry) ? files : others).add(entry));
+    private List<Path> files(Path source) {
+        Map<Boolean, List<Path>> entries =
+                DocumentFiles.entries(source).stream().collect(Collectors.partitioningBy(DocumentFiles::isDocument));
+        List<Path> files = entries.getOrDefault(true, List.of());
         if (files.isEmpty()) {
             throw new CommandFault(
-                    directory + " has no .yaml, .yml or .json file; import each subdirectory and table by itself");
+                    source + " has no .yaml, .yml or .json file; import each subdirectory and table by itself");
         }
-        if (!others.isEmpty()) {
-            terminal.errorLine("revtree: skipped " + Text.plain(others.get(0).toString())
-                    + (others.size() > 1 ? " and " + (others.size() - 1) + " more" : "")
-                    + "; only the YAML and JSON files directly in the directory are imported");
-        }
+        noteSkipped(
+                entries.getOrDefault(false, List.of()),
+                "only the YAML and JSON files directly in the directory are imported");
         return files;
+    }
+
+    private void noteSkipped(List<Path> skipped, String reason) {
+        if (!skipped.isEmpty()) {
+            terminal.errorLine("revtree: skipped " + Text.plain(skipped.get(0).toString())
+                    + (skipped.size() > 1 ? " and " + (skipped.size() - 1) + " more" : "") + "; " + reason);
+        }
     }
 
     private static CommandFault notKeyed(TypedPath place, PathDeclaration declared) {
