@@ -8,15 +8,30 @@ from enum import Enum
 from pathlib import Path
 from typing import Any
 
+from one_host import PLAY_HOSTS, around
 from tree_inventory import TEMPLATE, Node, Refusal, add_hosts, as_template, is_sealed
 
 NAMES_MAX = 10
+OF_FLEET = {"groups", "hostvars", "vars", "query", "q", *PLAY_HOSTS}  # the names by which a template reaches other hosts
 
 
 class Verdict(Enum):
     PASSED = "everything rendered"
     BROKEN_BY_PROPOSAL = "the files render only without the proposal"
     UNKNOWN = "the fault lies elsewhere, such as in a template"
+
+
+def used_names() -> set[str]:
+    """Returns a set that collects the variables and functions of all templates that are rendered from now on."""
+    from jinja2.runtime import Context
+    names: set[str] = set()
+
+    def resolve(original: Any, _: Any, name: str) -> Any:
+        names.add(name)
+        return original(name)
+
+    around(Context, "resolve_or_missing", resolve)
+    return names
 
 
 def masked(value: Any, other: Any, changed: str) -> Any:
@@ -61,7 +76,7 @@ def render(hosts: dict[str, Node], options: argparse.Namespace) -> dict[tuple[st
             try:
                 known = {**manager.get_vars(play, host), **of_task}
                 text = str(ansible.template.Templar(loader, variables=known).template(lookup, **as_text) or "")
-                results[template, host.name] = text if text.strip() else ValueError("the output is empty")
+                results[template, host.name] = text if text.strip() else ""
             except Exception as fault:  # Filters raise anything.
                 results[template, host.name] = fault
     return results
@@ -71,6 +86,11 @@ def difference(before: str, after: str) -> str:
     """Returns the changed lines without context and line numbers, which would set the hosts of one change apart."""
     lines = list(difflib.unified_diff(before.splitlines(True), after.splitlines(True), n=0))[3:]
     return "\n".join("..." if line[0] == "@" else line[:-1] if line[-1] == "\n" else line + " [no line feed]" for line in lines)
+
+
+def once(message: str) -> str:
+    """Returns a message without the sentences that Ansible repeats for each level of a template."""
+    return ". ".join(dict.fromkeys(message.split(". ")))
 
 
 def counted(hosts: list[str]) -> str:
@@ -85,6 +105,12 @@ def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.N
     old = render(masked(before, after, "<old secret>"), options)
     new = render(masked(after, before, "<new secret>"), options)
 
+    # A template may be meant for some hosts only. One without any output would look like no change.
+    for template in options.templates:
+        if not any(result for side in (old, new) for (name, _), result in side.items() if name == template):
+            for side in old, new:
+                side.update({file: ValueError("the output is empty for all hosts") for file in side if file[0] == template})
+
     errors: dict[tuple[str, str], list[str]] = defaultdict(list)
     changes: dict[tuple[str, str], list[str]] = defaultdict(list)
     files = sorted(old.keys() | new.keys())
@@ -93,11 +119,12 @@ def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.N
         raise Refusal(f"{min(unused)} has no host on either side; check both patterns and --group-by")
     for template, host in files:
         was, becomes = old.get((template, host), ""), new.get((template, host), "")
-        for side, result in ("before", was), ("after", becomes):
+        for moment, result in ("before", was), ("after", becomes):
             if isinstance(result, Exception):
-                errors[f"ERROR in {template} {side} the proposal", str(result)].append(host)
+                errors[f"ERROR in {template} {moment} the proposal", once(str(result))].append(host)
         if isinstance(becomes, str) and was != becomes:
-            verb = "is repaired" if isinstance(was, Exception) else "is added" if not was else "changes" if becomes else "is removed"
+            gone = "BECOMES EMPTY" if (template, host) in new else "is removed"
+            verb = "is repaired" if isinstance(was, Exception) else "is added" if not was else "changes" if becomes else gone
             changes[f"{template} {verb}", difference(was if isinstance(was, str) else "", becomes)].append(host)
 
     judged = [*new.values(), *([] if options.allow_repair else old.values())]

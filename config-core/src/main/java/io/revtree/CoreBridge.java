@@ -150,8 +150,10 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
-    public String heirsDigest(CommitGuard.Change change) {
-        return ChangeHash.ofHeirs(((GuardedChange) change).trees());
+    public String inputsDigest(CommitGuard.Change change, List<String> reads) {
+        return ChangeHash.ofInputs(
+                ((GuardedChange) change).trees(),
+                reads.stream().map(ConfigPath::parse).toList());
     }
 
     @Override

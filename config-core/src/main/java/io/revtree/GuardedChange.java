@@ -69,7 +69,11 @@ record GuardedChange(
         return new ChangedPlace(
                 path,
                 isOwn,
-                region -> trees.after().rootIn(region.set()).at(path).has());
+                region -> trees.after().rootIn(region.set()).at(path).has(),
+                region -> !trees.inherits()
+                        || trees.after().isContainer(path)
+                        || trees.isReadableIn(
+                                LazyPath.of(trees.after().context().rootType(), path), region.set()));
     }
 
     /** A hook's edit of an heir must not hide what the author has changed in its layers. */

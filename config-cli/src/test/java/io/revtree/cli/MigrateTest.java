@@ -274,7 +274,8 @@ class MigrateTest {
 
         assertThat(done("access", "check", access.toString()).err())
                 .contains("/modems/** leads into net.Root.modems, which a migration has removed");
-        assertThat(done("access", "check", access.toString(), "/devs/b", "--who", "token:anna").out())
+        assertThat(done("access", "check", access.toString(), "/devs/b", "--who", "token:anna")
+                        .out())
                 .contains("write      yes: line 1", "protected  no");
         try (ServedStore served = new ServedStore(revtree, access)) {
             CommandLineRun anna = served.shell("anna", Role.WRITE);

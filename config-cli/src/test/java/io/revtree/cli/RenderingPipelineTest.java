@@ -256,6 +256,33 @@ class RenderingPipelineTest extends AnsibleLab {
         assertThat(approvers()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {{ motd }}                      | 0
+            {{ motd }} {{ hostvars.h2.mtu }} | 1
+            {{ motd }} {% include 'peers.j2' %} | 1
+            """)
+    void anotherHostsChangeVoidsTheApprovalOnlyIfATemplateReadsOtherHosts(String text, int voided) throws Exception {
+        template(text);
+        cli.file("templates/peers.j2", "{{ groups.web | length }}");
+        asAnna("set /hosts/h1 motd=bye --propose");
+        job(0);
+
+        onMain("rm", "/hosts/h2");
+
+        assertThat(anna.run("proposals", "1").out().lines().filter(line -> line.startsWith("void approval by ci")))
+                .hasSize(voided);
+    }
+
+    @Test
+    void aTemplateMayBeEmptyForSomeHostsAndTellsWhenItBecomesSo() throws Exception {
+        template("{% if mtu > 1500 %}jumbo{% endif %}");
+        onMain("set", "/hosts/h1", "mtu=9000");
+        asAnna("set /hosts/h1 mtu=1400 --propose");
+
+        assertThat(job(0).out()).contains("1 of 2 files differ", "BECOMES EMPTY for 1 host (h1):\n-jumbo");
+    }
+
     @Test
     void aProposalWithConflictsIsLeftAlone() throws Exception {
         asAnna("set /groups/web mtu=9000 --propose");

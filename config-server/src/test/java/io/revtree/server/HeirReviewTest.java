@@ -3,6 +3,7 @@ package io.revtree.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.ChangeId;
 import io.revtree.service.Proposal;
 import io.revtree.service.Proposals;
 import io.revtree.service.Review;
@@ -55,6 +56,21 @@ class HeirReviewTest {
     }
 
     @Test
+    void nobodyApprovesAnEffectiveChangeThatAHiddenLayerMakes() {
+        long joining = fleet.propose(LayeredFleet.set("/hosts/h1", "groups[+]=vault"));
+        ChangeId change = Objects.requireNonNull(
+                fleet.admin().proposals().review(joining, 0).change().changeId());
+        Grant approving = new Grant(List.of(), List.of(), List.of(), List.of("/hosts/h1"), Grant.ALL_BRANCHES);
+        Grant reading = Grant.reading("/groups/core", "/hosts/h1");
+
+        assertThatThrownBy(() -> fleet.as("ben", approving, reading).proposals().approve(joining, change, 0))
+                .hasMessageContaining("ben may not read all layers");
+        Proposals ben = fleet.as("ben", approving, reading, Grant.reading("/groups/vault"))
+                .proposals();
+        assertThat(ben.approve(joining, change, 0).approvalsMissing()).isZero();
+    }
+
+    @Test
     void aCommentIsHiddenByAnHeirThatOnlyTheTargetHadForAWhile() {
         Proposals rita = fleet.as("rita", Grant.reading("/groups/*", "/hosts/h1", "/hosts/h2"))
                 .proposals();
@@ -68,6 +84,30 @@ class HeirReviewTest {
         assertThat(rita.review(id, 0).comments())
                 .extracting(Review.Comment::text)
                 .containsExactly("two hosts");
+    }
+
+    @Test
+    void anApprovalWithReadsLastsUntilTheirOwnOrInheritedValuesChange() {
+        Proposals ci = fleet.as(
+                        "ci", new Grant(List.of("/**"), List.of(), List.of(), List.of("/**"), Grant.ALL_BRANCHES))
+                .proposals();
+        ChangeId change = Objects.requireNonNull(ci.review(id, 0).change().changeId());
+        assertThatThrownBy(() -> ci.approve(id, change, List.of("/hosts/*"), 0)).hasMessageContaining("without *");
+        assertThatThrownBy(() -> ci.approve(id, change, List.of("/hots"), 0)).hasMessageContaining("hots");
+
+        for (String path : List.of("/hosts/x", "/groups/vault")) {
+            ci.approve(id, change, List.of("/hosts/x"), 0);
+            fleet.commit("/hosts/h3", "note=" + path);
+            assertThat(ci.review(id, 0).approvalsMissing()).isZero();
+
+            fleet.commit(path, "dns[+]=other");
+
+            assertThat(ci.review(id, 0).approvals().get(0).whyVoid()).contains("repeat the check");
+            assertThatThrownBy(() -> fleet.admin().proposals().land(id, null, 0))
+                    .hasMessageContaining("more approval");
+        }
+        ci.approve(id, change, List.of("/hosts", "/hosts/absent"), 0);
+        assertThat(fleet.admin().proposals().land(id, null, 0).isCommitted()).isTrue();
     }
 
     @Test

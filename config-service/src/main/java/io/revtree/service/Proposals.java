@@ -58,7 +58,16 @@ public interface Proposals {
      * @param expect the id of the change that the caller has seen
      * @throws io.revtree.UnexpectedChangeException if the proposal would make another change
      */
-    Review approve(long id, ChangeId expect, int changesMax);
+    default Review approve(long id, ChangeId expect, int changesMax) {
+        return approve(id, expect, List.of(), changesMax);
+    }
+
+    /**
+     * Approves a change for as long as some other values of the target branch stay the same.
+     *
+     * @param reads the nodes and containers that the caller has tested the change with
+     */
+    Review approve(long id, ChangeId expect, List<String> reads, int changesMax);
 
     /**
      * Adds a comment to an open proposal.

@@ -8,6 +8,7 @@ import io.revtree.cli.terminal.Keyboard;
 import io.revtree.cli.terminal.Output;
 import io.revtree.service.Proposal;
 import io.revtree.service.Review;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,13 +36,20 @@ public final class ApproveCommand extends ProposalCommand {
             description = "The id of the change that you have reviewed, as revtree proposals PROPOSAL prints it.")
     private @Nullable ChangeId expect;
 
+    @Option(
+            names = "--reads",
+            paramLabel = "PATH",
+            description =
+                    "A node or container that you have tested the change with. The approval is void once it changes on the target branch.")
+    private List<String> reads = List.of();
+
     @Override
     protected void run(Output out) {
         ChangeId seen = expect == null ? ask(out) : expect;
         try (TreeConnection tree = openToWrite(author())) {
             Proposal proposal = review(tree, id, 0).proposal();
             refusals(tree, out, proposal)
-                    .run(() -> tell(tree.service().proposals().approve(id, seen, 0)));
+                    .run(() -> tell(tree.service().proposals().approve(id, seen, reads, 0)));
         }
     }
 

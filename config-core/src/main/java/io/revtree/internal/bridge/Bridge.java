@@ -239,8 +239,8 @@ public interface Bridge {
     /** Returns all places of a region that {@link CommitGuard.Change#firstEffectiveChange} can find, in a change that the core has made. */
     Collection<ChangedPlace> places(CommitGuard.Change change, Region in);
 
-    /** Returns a digest of all values that the changed heirs have before such a change; empty without inheritance. */
-    String heirsDigest(CommitGuard.Change change);
+    /** Returns a digest of the effective values before such a change: those of the changed heirs, and those at and below some paths. */
+    String inputsDigest(CommitGuard.Change change, List<String> reads);
 
     /** Returns the refs with the sessions of browsers. */
     SessionRefs sessions(ConfigRoot root);

@@ -52,9 +52,9 @@ record RemoteProposals(Connection connection) implements Proposals {
     }
 
     @Override
-    public Review approve(long id, ChangeId expect, int changesMax) {
+    public Review approve(long id, ChangeId expect, List<String> reads, int changesMax) {
         int asked = Answers.changesToAsk(expect, changesMax);
-        return shortened(connection.call(new ApproveProposal(id, expect, asked)), changesMax);
+        return shortened(connection.call(new ApproveProposal(id, expect, reads, asked)), changesMax);
     }
 
     @Override

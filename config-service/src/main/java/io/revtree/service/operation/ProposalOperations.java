@@ -131,15 +131,18 @@ public interface ProposalOperations {
      * Approves the change whose id is in {@code expect}. The answer is 409 with the present change if that is not the expected one.
      *
      * @param expect the {@code change_id} that the approver has seen
+     * @param reads a path that the change was tested with, such as {@code /devices}; a change there voids the approval
      */
     @Served(rpc = "ApproveProposal", method = "POST", path = "/v1/proposals/{id}/approve", role = WRITE)
     record ApproveProposal(
             @Bind(REQUIRED) long id,
             @Bind(REQUIRED) ChangeId expect,
-            @Bind(CHANGE_LIMIT) int changes) implements Operation<Review> {
+            List<String> reads,
+            @Bind(CHANGE_LIMIT) int changes)
+            implements Operation<Review> {
         @Override
         public Review run(Context call) {
-            return call.tree().proposals().approve(id, expect, changes);
+            return call.tree().proposals().approve(id, expect, reads, changes);
         }
     }
 

@@ -2,6 +2,8 @@ package io.revtree.service.review;
 
 import io.revtree.ChangeId;
 import io.revtree.CommitGuard.Change;
+import io.revtree.InvalidPathException;
+import io.revtree.NodeNotFoundException;
 import io.revtree.Region;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.ChangedPlace;
@@ -92,14 +94,18 @@ final class Approvers {
             return name + " may not read all of the change, as an approver must";
         }
         Region own = approver.approvable();
-        boolean mayApprove = own != Region.NONE
-                && (judged().isEmpty() || judged().stream().anyMatch(place -> counts(approver, place)));
-        return mayApprove ? null : name + " lacks the right to approve the changed paths";
+        if (own != Region.NONE
+                && (judged().isEmpty() || judged().stream().anyMatch(place -> counts(approver, place)))) {
+            return null;
+        }
+        return judged().stream().anyMatch(place -> place.isOwn() && place.isIn(own))
+                ? name + " may not read all layers of the changed nodes, as their approver must"
+                : name + " lacks the right to approve the changed paths";
     }
 
     /** Returns whether an approval counts at a place. A team approves a shared layer for its own heirs, without seeing the others. */
     static boolean counts(Permit approver, ChangedPlace place) {
-        return place.isIn(approver.approvable()) && place.isIn(approver.readable());
+        return place.isIn(approver.approvable()) && place.isReadableIn(approver.readable());
     }
 
     /** Returns the places that approvals are for: the protected ones, or all if none is protected. */
@@ -125,11 +131,19 @@ final class Approvers {
     private @Nullable String judge(Approval approval) {
         if (!ChangeId.parse(ProposalRecords.changeOf(approval)).equals(id)) {
             return "the change is not the one that " + approval.getApprover() + " has approved";
-        } else if (!approval.getHeirs().isEmpty() && !approval.getHeirs().equals(Bridge.CORE.heirsDigest(change))) {
-            return "other values of the changed nodes differ since " + approval.getApprover() + " has checked them";
+        } else if (!approval.getInputs().isEmpty() && !hasSameInputs(approval)) {
+            return "the values with which " + approval.getApprover() + " has checked it have changed; repeat the check";
         }
         Permit approver = permitOf(approval);
         return approver == null ? "the login of " + approval.getApprover() + " was removed" : whyNot(approver);
+    }
+
+    private boolean hasSameInputs(Approval approval) {
+        try {
+            return approval.getInputs().equals(Bridge.CORE.inputsDigest(change, approval.getReadsList()));
+        } catch (NodeNotFoundException | InvalidPathException e) { // a later schema has changed the field
+            return false;
+        }
     }
 
     /** Returns the approvals that count. */
@@ -202,10 +216,10 @@ final class Approvers {
                 && approver.required().contains(new Who.Token(approver.caller().name()));
     }
 
-    /** Returns the record of the caller's approval. Release 0.4 finds a partial one void, whatever its access file grants. */
-    Approval approval(ChangeId approved) {
+    /** Returns the record of the caller's approval. Release 0.4 finds a partial one void, and one with reads. */
+    Approval approval(ChangeId approved, List<String> reads) {
         Identity approver = caller.caller();
-        boolean isWhole = judged().stream().allMatch(place -> counts(caller, place));
+        boolean isWhole = reads.isEmpty() && judged().stream().allMatch(place -> counts(caller, place));
         Login.Builder login = Login.newBuilder()
                 .setRole(approver.ceiling().name())
                 .setIssuer(Objects.requireNonNullElse(approver.issuer(), ""))
@@ -218,7 +232,8 @@ final class Approvers {
                 .setApprover(approver.name())
                 .setChange(isWhole ? approved.toString() : NO_CHANGE)
                 .setPartialChange(isWhole ? "" : approved.toString())
-                .setHeirs(isCheck(caller) ? Bridge.CORE.heirsDigest(change) : "")
+                .setInputs(isCheck(caller) || !reads.isEmpty() ? Bridge.CORE.inputsDigest(change, reads) : "")
+                .addAllReads(reads)
                 .setLogin(login)
                 .build();
     }

@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class RootProposals implements Proposals {
 
     private static final int REASON_CHARS_MAX = 2_000;
+    private static final int READS_CHARS_MAX = 2_000;
 
     /** The greatest number of trial merges for one list. */
     private static final int TRIALS_MAX = 100;
@@ -139,11 +140,16 @@ public final class RootProposals implements Proposals {
     }
 
     @Override
-    public Review approve(long id, ChangeId expect, int changesMax) {
+    public Review approve(long id, ChangeId expect, List<String> reads, int changesMax) {
+        if (reads.stream().anyMatch(path -> path.contains("*"))
+                || String.join(" ", reads).length() > READS_CHARS_MAX) {
+            throw RequestException.malformed("the reads of an approval are paths without *, with at most "
+                    + READS_CHARS_MAX + " characters together; name a container above them, such as /hosts");
+        }
         ProposalView view = view(id);
         checkOpen(view.entry());
         Approval approval =
-                trial(view).approval(Objects.requireNonNull(expect, "an approval needs the id of a change"));
+                trial(view).approval(Objects.requireNonNull(expect, "an approval needs the id of a change"), reads);
         ProposalOpener.markRequiredApprovers(root, permit);
         checkOpen(present(id, records.approve(view.entry(), approval)));
         audit("approval", view.entry(), Map.of("change", expect.toString()));

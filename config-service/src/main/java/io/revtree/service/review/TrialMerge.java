@@ -156,9 +156,9 @@ final class TrialMerge {
     }
 
     /** Returns the record of the caller's approval, or refuses it. */
-    Approval approval(ChangeId expect) {
+    Approval approval(ChangeId expect, List<String> reads) {
         checkApproval(expect);
-        return approvers.approval(expect);
+        return approvers.approval(expect, reads);
     }
 
     /** @param expect the change that the comment is about; null for any, also one that cannot be merged */
@@ -292,7 +292,7 @@ final class TrialMerge {
         return switch (status()) {
             case NEEDS_APPROVAL -> refusal(() -> checkApprovals(approvers));
             case READY -> permit.caller().name() + " may not make this change, so somebody else must land it";
-            default -> refusal;
+            default -> obstacle != null && view.isAllReadable() ? obstacle.getMessage() : refusal;
         };
     }
 

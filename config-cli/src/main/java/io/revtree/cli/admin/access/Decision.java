@@ -66,7 +66,9 @@ final class Decision {
     }
 
     private Extent drivable(AccessPolicy policy, String reconciler) {
-        return permit(policy, caller).drivable(reconciler).extent(patterns.root().head(), path);
+        return permit(policy, caller)
+                .drivable(reconciler)
+                .extent(patterns.root().head(), path);
     }
 
     private Stream<String> reconcilers() {

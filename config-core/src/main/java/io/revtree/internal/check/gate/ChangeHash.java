@@ -1,9 +1,11 @@
 package io.revtree.internal.check.gate;
 
 import io.revtree.ChangeId;
+import io.revtree.ConfigPath;
 import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.inherit.EffectiveChange;
+import io.revtree.internal.tree.inherit.EffectiveTree;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.path.Tree;
@@ -11,6 +13,7 @@ import io.revtree.store.BlobId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the id of a change, as "Change id" in docs/format.md defines it. The cost follows the change. */
@@ -55,15 +58,30 @@ public final class ChangeHash {
         return new ChangeId(BlobId.of(hash.digest.digest()));
     }
 
-    /** Returns a digest of the whole earlier state of the heirs that change, of which a change id has only the changed fields. */
-    public static String ofHeirs(EffectiveChange trees) {
+    /**
+     * Returns a digest of the earlier values that a check has tested a change with, and that its change id lacks: all those of the heirs
+     * that change, and those at some paths.
+     *
+     * @throws io.revtree.NodeNotFoundException if the schema lacks a field of a path
+     */
+    public static String ofInputs(EffectiveChange trees, List<ConfigPath> reads) {
         ChangeHash hash = new ChangeHash();
         trees.forEachHeir(heir -> {
             if (!heir.keepsOwn()) {
                 hash.add(heir.ownBefore());
             }
         });
-        return trees.inherits() ? BlobId.of(hash.digest.digest()).toString() : "";
+        Tree before = trees.before();
+        for (ConfigPath path : reads) {
+            before.check(path);
+            hash.add(before.exists(path) ? before.contentId(path, -1).toBytes() : EMPTY);
+        }
+        // All layers stand in for the inherited values there, since layers are far fewer than heirs.
+        EffectiveTree earlier = trees.earlier();
+        if (earlier != null && !reads.isEmpty()) {
+            earlier.forEachLayer(layer -> hash.add(layer.own()));
+        }
+        return BlobId.of(hash.digest.digest()).toString();
     }
 
     /** Returns one side of a change: the own fields of a node, or the hash of a whole container without keys. */

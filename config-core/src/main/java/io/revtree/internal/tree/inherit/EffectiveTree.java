@@ -19,9 +19,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +93,15 @@ public final class EffectiveTree {
                 place,
                 kept(chains, key, () -> new LayerChain(this, place, layering.direct(place, own))),
                 own);
+    }
+
+    /** Passes on the nodes that could be layers, in path order. */
+    public void forEachLayer(Consumer<Node> action) {
+        layering.layerWalk.between(null, stored, pair -> {
+            if (layering.canBeLayer(pair.place())) {
+                action.accept(Objects.requireNonNull(pair.after()));
+            }
+        });
     }
 
     Layer layer(LazyPath place) {
