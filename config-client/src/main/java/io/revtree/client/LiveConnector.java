@@ -30,17 +30,21 @@ final class LiveConnector {
 
     private final @Nullable Path caFile;
     private @Nullable HttpClient http;
+    private long caModifiedMillis;
 
     LiveConnector(@Nullable Path caFile) {
         this.caFile = caFile;
     }
 
+    /** Returns the same client until the CA file changes, as it does with each renewal of a self-signed certificate. */
     private synchronized HttpClient http() throws IOException {
-        if (http == null) {
+        long modified = caFile == null ? 0 : caFile.toFile().lastModified();
+        if (http == null || modified != caModifiedMillis) {
             // HTTP/2 would use a silent connection again. No task blocks, so the client needs no pool of threads.
             var builder =
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run);
             http = (caFile == null ? builder : builder.sslContext(trusting(caFile))).build();
+            caModifiedMillis = modified;
         }
         return http;
     }

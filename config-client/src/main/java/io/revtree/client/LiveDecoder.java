@@ -1,5 +1,6 @@
 package io.revtree.client;
 
+import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -14,9 +15,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Parses values with a generated class, and refuses those that a program would misread. Immutable. */
+/** Parses values with a generated class, and refuses those that a program would misread. Used by one thread at a time. */
 final class LiveDecoder<M extends Message> {
     private static final String SEALED = "revtree:sealed:";
 
@@ -25,6 +27,9 @@ final class LiveDecoder<M extends Message> {
     private final Parser<? extends Message> parser;
     private final ClientSettings.Secrets secrets;
     private final ByteString fingerprint;
+
+    /** The comparison with the newest types, which change far less often than values. */
+    private @Nullable TypeFit fit;
 
     LiveDecoder(Class<M> type, ClientSettings.Secrets secrets) {
         Message prototype;
@@ -37,8 +42,7 @@ final class LiveDecoder<M extends Message> {
         }
         this.type = type;
         this.descriptor = prototype.getDescriptorForType();
-        // A field that the class lacks must not make two values differ.
-        this.parser = DiscardUnknownFieldsParser.wrap(prototype.getParserForType());
+        this.parser = prototype.getParserForType();
         this.secrets = secrets;
         this.fingerprint = CacheFile.sha256(declarations(descriptor, new HashSet<>()));
     }
@@ -62,44 +66,68 @@ final class LiveDecoder<M extends Message> {
 
     /** @param last the newest value that this version of the class has received, and whose meaning it is known to understand */
     M decode(ReceivedValue next, @Nullable ReceivedValue last) throws IOException {
-        if (last == null || !last.types().equals(next.types())) {
-            TypeFit fit = new TypeFit(descriptor, next.types());
-            if (last != null) {
-                fit.refuseNewConversions(new TypeFit(descriptor, last.types()));
-            }
-            fit.warnOfOtherNames();
+        TypeFit types = fit;
+        if (types == null || !types.storedTypes.equals(next.types())) {
+            types = new TypeFit(descriptor, next.types());
+            types.warnOfOtherNames();
+            fit = types;
         }
-        M message = type.cast(parser.parseFrom(next.bytes()));
-        check(message);
-        return message;
+        Message whole = parser.parseFrom(next.bytes());
+        if (last != null && !last.types().equals(next.types())) {
+            // A migration that has left this node's values alone does not concern the program.
+            Message earlier = parser.parseFrom(last.bytes());
+            for (FieldDescriptor field : types.convertedSince(new TypeFit(descriptor, last.types()))) {
+                if (!valuesOf(field, earlier).equals(valuesOf(field, whole))) {
+                    throw new IOException("a migration has converted or dropped values of " + field.getFullName()
+                            + "; once the program is ready for that, delete its cache and start it again");
+                }
+            }
+        }
+        for (Message part : within(whole).toList()) {
+            check(part, types);
+        }
+        // A field that the class lacks must not make two values differ.
+        return type.cast(DiscardUnknownFieldsParser.wrap(parser).parseFrom(next.bytes()));
     }
 
-    /** Refuses sealed texts, and the values of enums that the class lacks. */
-    private void check(Message message) throws IOException {
-        // The parser keeps no unknown field but the value of a closed enum, for which a getter would return the
-        // default.
+    /** Returns a message and all that it has inside. */
+    private static Stream<Message> within(Message message) {
+        return Stream.concat(
+                Stream.of(message),
+                message.getAllFields().values().stream()
+                        .flatMap(value -> elements(value).stream())
+                        .flatMap(value -> value instanceof Message inner ? within(inner) : Stream.empty()));
+    }
+
+    private static List<?> elements(Object value) {
+        return value instanceof List<?> list ? list : List.of(value);
+    }
+
+    private static List<Object> valuesOf(FieldDescriptor field, Message message) {
+        return within(message)
+                .filter(part -> part.getDescriptorForType().equals(field.getContainingType()))
+                .flatMap(part -> Stream.ofNullable(part.getAllFields().get(field)))
+                .toList();
+    }
+
+    private void check(Message message, TypeFit types) throws IOException {
         for (int number : message.getUnknownFields().asMap().keySet()) {
-            refuseEnum(message.getDescriptorForType().findFieldByNumber(number));
+            types.checkUnknown(message.getDescriptorForType(), number);
         }
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
-            for (Object value : field.getValue() instanceof List<?> list ? list : List.of(field.getValue())) {
-                if (value instanceof Message inner) {
-                    check(inner);
-                } else if (value instanceof EnumValueDescriptor named && named.getIndex() < 0) {
-                    refuseEnum(field.getKey());
+            for (Object value : elements(field.getValue())) {
+                if (value instanceof EnumValueDescriptor named && named.getIndex() < 0) {
+                    throw TypeFit.misfit(field.getKey(), TypeFit.UNKNOWN_VALUE);
                 } else if (secrets != ClientSettings.Secrets.KEEP_SEALED && isSealed(value)) {
-                    throw new IOException(field.getKey().getFullName() + " is a sealed secret; "
+                    String name = message instanceof Any any
+                            ? "a field of " + any.getTypeUrl()
+                            : field.getKey().getFullName();
+                    throw new IOException(name + " is a sealed secret; "
                             + (secrets == ClientSettings.Secrets.REVEAL
                                     ? "give the token the right to reveal it, and the server its key; if it has lost its mark, set it again"
                                     : "call reveal(), or keepSealed() if the program does not use it"));
                 }
             }
-        }
-    }
-
-    private static void refuseEnum(@Nullable FieldDescriptor field) throws IOException {
-        if (field != null) {
-            throw TypeFit.misfit(field, "has a value that its enum lacks");
         }
     }
 

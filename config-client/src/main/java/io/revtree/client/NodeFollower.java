@@ -148,6 +148,8 @@ final class NodeFollower<M extends Message> {
         }
         if (held == null) {
             faults.putIfAbsent("cache", "the cache " + settings.cache + " has no value of this watch");
+        } else {
+            faults.clear(); // those of the files of other releases
         }
     }
 

@@ -54,7 +54,7 @@ public final class RevtreeClient implements AutoCloseable {
     }
 
     /**
-     * Trusts the authorities in a file instead of those of the JVM. The file is read when the first watch begins.
+     * Trusts the authorities in a file instead of those of the JVM. A changed file is read again for the next connection.
      *
      * @param file one or more certificates in PEM
      * @return a client with this option

@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * differ, and either side may have further fields.
  */
 final class TypeFit {
+    static final String UNKNOWN_VALUE = "has a value that its enum lacks";
     private static final String WELL_KNOWN = "google.protobuf.";
 
     private final Map<String, DescriptorProto> messages = new HashMap<>();
@@ -34,8 +35,14 @@ final class TypeFit {
     /** The number of migrations that have converted each field of the class that the tree has. */
     private final Map<FieldDescriptor, Long> conversions = new LinkedHashMap<>();
 
+    /** A field of the class for each number that is another member of its oneof in the tree, by the message and that number. */
+    private final Map<List<Object>, FieldDescriptor> alternatives = new HashMap<>();
+
+    final ByteString storedTypes;
+
     /** @throws IOException if the class does not fit */
     TypeFit(Descriptor own, ByteString storedTypes) throws IOException {
+        this.storedTypes = storedTypes;
         FileDescriptorProto file = FileDescriptorProto.parseFrom(storedTypes);
         if (file.getMessageTypeCount() == 0) {
             throw new IOException("the response is damaged: it has a value without types");
@@ -77,6 +84,11 @@ final class TypeFit {
             if (namesake != null) {
                 unmatched.remove(namesake.getFullName());
             }
+            if (field != null && field.getRealContainingOneof() != null && other.hasOneofIndex()) {
+                stored.getFieldList().stream()
+                        .filter(each -> each.hasOneofIndex() && each.getOneofIndex() == other.getOneofIndex())
+                        .forEach(each -> alternatives.put(List.of(own, each.getNumber()), field));
+            }
         }
     }
 
@@ -109,14 +121,22 @@ final class TypeFit {
         }
     }
 
-    /** Refuses values that a migration has mapped since an earlier value, although their types still fit. A restored tree has fewer. */
-    void refuseNewConversions(TypeFit earlier) throws IOException {
-        for (Map.Entry<FieldDescriptor, Long> now : conversions.entrySet()) {
-            if (now.getValue() > earlier.conversions.getOrDefault(now.getKey(), Long.MAX_VALUE)) {
-                throw new IOException("a migration has converted or dropped values of "
-                        + now.getKey().getFullName()
-                        + "; once the program is ready for that, delete its cache and start it again");
-            }
+    /** Returns the fields that migrations have converted since earlier types. A tree that was restored to before them has none. */
+    List<FieldDescriptor> convertedSince(TypeFit earlier) {
+        return conversions.entrySet().stream()
+                .filter(now -> now.getValue() > earlier.conversions.getOrDefault(now.getKey(), Long.MAX_VALUE))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Refuses an unknown field that makes a getter lie: the value of a closed enum, or a member of one of the class's oneofs. */
+    void checkUnknown(Descriptor own, int number) throws IOException {
+        FieldDescriptor field = own.findFieldByNumber(number);
+        FieldDescriptor sibling = alternatives.get(List.of(own, number));
+        if (field != null) {
+            throw misfit(field, UNKNOWN_VALUE);
+        } else if (sibling != null) {
+            throw misfit(sibling, "is in a oneof whose member " + number + " is set, which the class lacks");
         }
     }
 

@@ -132,6 +132,45 @@ class ChangedSchemasTest {
     }
 
     @Test
+    void aNewMemberOfAOneofDoesNotPassForNone() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        upgrade(schema(file -> shop(file)
+                .addField(shop(file).getField(8).toBuilder().setName("cash").setNumber(20))));
+
+        mall.set(SHOP, "cash", "EUR");
+        awaitStale(shop, "mall.Shop.card is in a oneof whose member 20 is set");
+
+        mall.set(SHOP, "card", "visa");
+        awaitItems(shop, 1);
+        assertThat(shop.get().getCard()).isEqualTo("visa");
+    }
+
+    @Test
+    void aMigrationThatLeavesTheNodesValuesAloneStopsNothing() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        mall.root.add(
+                "/services", Shop.newBuilder().setName("other").setMode("z").build());
+        mall.root.migrate(Migration.to(schema(file -> {})).map("Shop.mode", "z", "y"));
+        mall.set(SHOP, "max_items", 2);
+        awaitItems(shop, 2);
+
+        mall.set(SHOP, "mode", "y");
+        mall.set(SHOP, "max_items", 3);
+        awaitItems(shop, 3);
+    }
+
+    @Test
+    void aFieldThatOnlyTheLayerLosesKeepsItsValue() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        mall.root.migrate(Migration.to(schema(
+                        file -> file.getMessageTypeBuilder(1).removeField(0).clearOneofDecl()))
+                .drop("Defaults.currency"));
+
+        awaitStale(shop, "values of mall.Shop.currency");
+        assertThat(shop.get().getCurrency()).isEqualTo("EUR");
+    }
+
+    @Test
     void aRenamedTypeArrives() throws Exception {
         Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
         upgrade(schema(file -> {

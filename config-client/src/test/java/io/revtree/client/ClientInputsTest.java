@@ -109,14 +109,13 @@ class ClientInputsTest {
 
     @Test
     void aTreeThatIsRestoredToBeforeAMappingIsFollowed() throws Exception {
-        ByteString value = ServedMall.FIRST.toByteString();
-        ReceivedValue unmapped = received(TYPES, value);
+        ReceivedValue unmapped = received(TYPES, ServedMall.FIRST.toByteString());
         ReceivedValue mapped = received(
                 types(shop -> shop.getFieldBuilder(5)
                         .getOptionsBuilder()
                         .addUninterpretedOptionBuilder()
                         .setPositiveIntValue(1)),
-                value);
+                ServedMall.FIRST.toBuilder().setMode("b").build().toByteString());
 
         assertThat(decoder.decode(unmapped, mapped)).isEqualTo(ServedMall.FIRST);
         assertThatThrownBy(() -> decoder.decode(mapped, unmapped)).hasMessageContaining("values of mall.Shop.mode");

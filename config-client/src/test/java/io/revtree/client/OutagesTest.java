@@ -20,7 +20,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -169,6 +171,22 @@ class OutagesTest {
     @Test
     void aCacheThatCannotBeUsedStopsNothing() throws Exception {
         awaitItems(mall.client.cache(mall.token).watch(SHOP, Shop.class), 1);
+    }
+
+    @Test
+    void aRenewedAuthorityIsRead() throws Exception {
+        Path tls = Path.of("../config-server/src/test/resources/io/revtree/server/tls");
+        Path authority = Files.copy(tls.resolve("second.crt"), folder.resolve("ca.crt"));
+        Files.setLastModifiedTime(authority, FileTime.from(Instant.EPOCH));
+        try (ServedMall secure =
+                new ServedMall(folder, server -> server.tls(tls.resolve("first.crt"), tls.resolve("first.key")))) {
+            RevtreeClient client = secure.client.caFile(authority);
+            assertThatThrownBy(() -> client.watch(SHOP, Shop.class)).hasMessageContaining("TLS has failed");
+
+            Files.write(authority, Files.readAllBytes(tls.resolve("first.crt")));
+
+            awaitItems(client.watch(SHOP, Shop.class), 1);
+        }
     }
 
     @Test

@@ -6,7 +6,9 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.revtree.ConfigSnapshot;
+import io.revtree.internal.proto.option.Inheritance;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
@@ -59,7 +61,8 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
                             .setStart(freed.number())
                             .setEnd(freed.number() + 1));
             for (FieldDescriptor field : type.getFields()) {
-                FieldDescriptorProto.Builder described = described(field, conversions.getOrDefault(field, 0));
+                FieldDescriptorProto.Builder described =
+                        described(field, conversions.getOrDefault(field, 0) + lostLayers(field));
                 if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
                     described.setTypeName(field.getEnumType().getFullName());
                     if (seen.add(described.getTypeName())) {
@@ -84,6 +87,10 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
                 .setNumber(field.getNumber())
                 .setLabel(field.toProto().getLabel())
                 .setType(field.getType().toProto());
+        OneofDescriptor oneof = field.getRealContainingOneof();
+        if (oneof != null) {
+            described.setOneofIndex(oneof.getIndex());
+        }
         if (conversions > 0) {
             described
                     .getOptionsBuilder()
@@ -107,6 +114,19 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
             converted.fields.forEach(field -> counts.merge(field, 1, Integer::sum));
         }
         return counts;
+    }
+
+    /** Returns the number of layers' fields with the name of an heir's field that migrations have removed. */
+    private int lostLayers(FieldDescriptor field) {
+        Inheritance inheritance = schema.inheritance();
+        return isEffective
+                        && inheritance
+                                .layers()
+                                .containsKey(field.getContainingType().getFullName())
+                ? (int) schema.migrations().freed().stream()
+                        .filter(freed -> freed.name().equals(field.getName()) && inheritance.isLayer(freed.message()))
+                        .count()
+                : 0;
     }
 
     private static boolean isMessage(FieldDescriptor field) {
