@@ -28,7 +28,7 @@ def unavailable(name: str, reason: str) -> Any:
     return as_template(f"{{{{ undef() | mandatory('{name} {reason}') }}}}")
 
 
-def fill_localhost(inventory: Any, target: Node, of_all: Node | None, templates: bool) -> None:
+def fill_localhost(inventory: Any, target: Node, of_all: Node | None, templates: bool | None) -> None:
     """Gives the implicit localhost the variables of the group all. If the call lacks these, any variable of the target may be one."""
     if "localhost" not in inventory.hosts:
         reason = "may come from the group all, which this call lacks; start the reconciler with --read /groups/all"

@@ -93,6 +93,13 @@ def once(message: str) -> str:
     return ". ".join(dict.fromkeys(message.split(". ")))
 
 
+def in_stored_templates(before: Node, after: Node) -> set[str]:
+    """Returns the changed variables of a host that are templates, or that its stored templates name."""
+    templates = {name: str(value) for name, value in after.items() if TEMPLATE.search(str(value))}
+    words = {*templates, *re.findall(r"\w+", " ".join(templates.values()))}
+    return {name for name in before.keys() | after.keys() if name in words and before.get(name) != after.get(name)}
+
+
 def counted(hosts: list[str]) -> str:
     return f"{len(hosts)} host{'s' * (len(hosts) != 1)} ({', '.join(hosts[:NAMES_MAX])}{', ...' * (len(hosts) > NAMES_MAX)})"
 
@@ -135,8 +142,9 @@ def compare(before: dict[str, Node], after: dict[str, Node], options: argparse.N
     shown = {host for hosts in [*errors.values(), *changes.values()] for host in hosts}
     if unseen := [host for host in edited if host not in shown]:
         summary.append(f"Variables change for {counted(unseen)} without a difference in these files.")
-    if unevaluated := [host for host in edited if TEMPLATE.search(str(after.get(host)))]:
-        summary.append(f"Stored texts of {counted(unevaluated)} look like templates, and were not evaluated.")
+    if hidden := {host: names for host in edited if (names := in_stored_templates(before.get(host, {}), after.get(host, {})))}:
+        listed = ", ".join(sorted(set().union(*hidden.values())))
+        summary.append(f"WARNING: stored templates of {counted(list(hidden))} were not evaluated, and hide the effect of: {listed}")
     sections = [f"{title} for {counted(hosts)}:\n{body}" for (title, body), hosts in [*errors.items(), *changes.items()]]
     has_failed = [any(isinstance(result, Exception) for result in side.values()) for side in (old, new)]
     verdict = Verdict.PASSED if has_passed else Verdict.BROKEN_BY_PROPOSAL if has_failed == [False, True] else Verdict.UNKNOWN

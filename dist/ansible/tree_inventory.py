@@ -65,11 +65,13 @@ def plain_name(name: str) -> str:
     return name
 
 
-def variables(value: Any, templates: bool) -> Any:
-    """Returns a stored value with each text marked as a template or as a literal."""
+def variables(value: Any, templates: bool | None) -> Any:
+    """Returns a stored value with each text marked as a template or as a literal. With None, the operator has not chosen."""
     if is_sealed(value):
         raise Refusal("a playbook would take a sealed secret for its value; start the reconciler with --key-file instead of --sealed")
     if isinstance(value, str):
+        if templates is None and TEMPLATE.search(value):
+            raise Refusal("a text looks like a template; give the driver --templates to evaluate it, or --no-templates to pass it on")
         return as_template(value) if templates else as_literal(value)
     if isinstance(value, list):
         return [variables(each, templates) for each in value]
@@ -94,7 +96,7 @@ def group_names(node: Node, fields: list[str]) -> list[str]:
     return names
 
 
-def add_hosts(inventory: Any, hosts: dict[str, Node], group_by: list[str], templates: bool) -> None:
+def add_hosts(inventory: Any, hosts: dict[str, Node], group_by: list[str], templates: bool | None) -> None:
     """Fills an InventoryManager with nodes in the native form, given by their names."""
     for name, node in hosts.items():
         for group in group_names(node, group_by) or ["ungrouped"]:

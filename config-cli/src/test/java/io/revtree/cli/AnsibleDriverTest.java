@@ -85,6 +85,10 @@ class AnsibleDriverTest extends AnsibleLab {
     }
 
     private ProgramRun call(String input, String options, int code) throws Exception {
+        return callWithOnly(input, "--no-templates " + options, code);
+    }
+
+    private ProgramRun callWithOnly(String input, String options, int code) throws Exception {
         cli.file("call", input);
         ProgramRun run = ProgramRun.of(
                 folder,
@@ -96,7 +100,11 @@ class AnsibleDriverTest extends AnsibleLab {
 
     /** Starts the reconciler of the manual, with other options in the place of --native. */
     private RunningCommand reconcile(String options) throws IOException {
-        String push = program("push.sh", example("ansible-driver.md", 0).replace("exec", "cd; exec"));
+        String push = program(
+                "push.sh",
+                example("ansible-driver.md", 0)
+                        .replace("exec", "cd; exec")
+                        .replace("site.yml", "site.yml --no-templates"));
         return cli.start(ShownCommand.arguments("$ "
                 + example("ansible-driver.md", 1)
                         .strip()
@@ -271,6 +279,16 @@ class AnsibleDriverTest extends AnsibleLab {
         tasks("{raw: cut-the-line, vars: {ansible_connection: ssh, ansible_ssh_executable: " + ssh + "}}");
 
         assertThat(call(CALL, "", 2).err()).contains("in the middle");
+    }
+
+    @Test
+    void aTextThatLooksLikeATemplateReachesNoHostUntilTheOperatorHasChosen() throws Exception {
+        template("{{ motd }}");
+
+        assertThat(callWithOnly(CALL, "", 65).err()).contains("--templates", "--no-templates");
+        assertThat(folder.resolve("h1.conf")).doesNotExist();
+        callWithOnly(CALL.replace("{{ 6*7 }}", "plain"), "", 0);
+        assertThat(folder.resolve("h1.conf")).hasContent("plain");
     }
 
     @Test

@@ -203,6 +203,15 @@ class RenderingPipelineTest extends AnsibleLab {
     }
 
     @Test
+    void aVariableThatOnlyAStoredTemplateUsesIsNamed() throws Exception {
+        template("{{ motd }}");
+        onMain("set", "/hosts/h1", "motd=frames of {{ mtu }}");
+        asAnna("set /groups/web mtu=9000 --propose");
+
+        assertThat(job(0).out()).contains("templates of 1 host (h1) were not evaluated, and hide the effect of: mtu");
+    }
+
+    @Test
     void aRepairIsApprovedOnlyOnRequest() throws Exception {
         onMain("rm", "/groups/web", "--field", "mtu");
         asAnna("set /groups/web mtu=9000 --propose");

@@ -47,7 +47,7 @@ record AnsibleValues(boolean allowsTemplates, boolean isRevealed, Consumer<Strin
                     place,
                     isRevealed
                             ? "this secret stays sealed; revtree get --effective --reveal tells why, or set it again"
-                            : "Ansible would take this sealed secret for its value; add --reveal");
+                            : "Ansible would take this sealed secret for its value; add --reveal, which needs the right reveal");
         }
         return text;
     }
