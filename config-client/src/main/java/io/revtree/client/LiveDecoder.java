@@ -11,11 +11,11 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses values with a generated class, and refuses those that a program would misread. Used by one thread at a time. */
@@ -79,44 +79,46 @@ final class LiveDecoder<M extends Message> {
             for (FieldDescriptor field : types.convertedSince(new TypeFit(descriptor, last.types()))) {
                 if (!valuesOf(field, earlier).equals(valuesOf(field, whole))) {
                     throw new IOException("a migration has converted or dropped values of " + field.getFullName()
-                            + "; once the program is ready for that, delete its cache and start it again");
+                            + "; once the program is ready for that, start it again, with an empty cache");
                 }
             }
         }
-        for (Message part : within(whole).toList()) {
-            check(part, types);
-        }
         // A field that the class lacks must not make two values differ.
-        return type.cast(DiscardUnknownFieldsParser.wrap(parser).parseFrom(next.bytes()));
-    }
-
-    /** Returns a message and all that it has inside. */
-    private static Stream<Message> within(Message message) {
-        return Stream.concat(
-                Stream.of(message),
-                message.getAllFields().values().stream()
-                        .flatMap(value -> elements(value).stream())
-                        .flatMap(value -> value instanceof Message inner ? within(inner) : Stream.empty()));
+        return type.cast(
+                check(whole, types) ? DiscardUnknownFieldsParser.wrap(parser).parseFrom(next.bytes()) : whole);
     }
 
     private static List<?> elements(Object value) {
         return value instanceof List<?> list ? list : List.of(value);
     }
 
-    private static List<Object> valuesOf(FieldDescriptor field, Message message) {
-        return within(message)
-                .filter(part -> part.getDescriptorForType().equals(field.getContainingType()))
-                .flatMap(part -> Stream.ofNullable(part.getAllFields().get(field)))
-                .toList();
+    /** Returns the values of a field in a message, and in all that it has inside. */
+    private static List<Object> valuesOf(FieldDescriptor wanted, Message message) {
+        List<Object> values = new ArrayList<>();
+        message.getAllFields().forEach((field, value) -> {
+            for (Object each : elements(value)) {
+                if (field.equals(wanted)) {
+                    values.add(each);
+                } else if (each instanceof Message inner) {
+                    values.addAll(valuesOf(wanted, inner));
+                }
+            }
+        });
+        return values;
     }
 
-    private void check(Message message, TypeFit types) throws IOException {
+    /** Refuses the values that the class would misread, and returns whether the message has any unknown field. */
+    private boolean check(Message message, TypeFit types) throws IOException {
+        boolean hasUnknown = false;
         for (int number : message.getUnknownFields().asMap().keySet()) {
             types.checkUnknown(message.getDescriptorForType(), number);
+            hasUnknown = true;
         }
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
             for (Object value : elements(field.getValue())) {
-                if (value instanceof EnumValueDescriptor named && named.getIndex() < 0) {
+                if (value instanceof Message inner) {
+                    hasUnknown |= check(inner, types);
+                } else if (value instanceof EnumValueDescriptor named && named.getIndex() < 0) {
                     throw TypeFit.misfit(field.getKey(), TypeFit.UNKNOWN_VALUE);
                 } else if (secrets != ClientSettings.Secrets.KEEP_SEALED && isSealed(value)) {
                     String name = message instanceof Any any
@@ -129,6 +131,7 @@ final class LiveDecoder<M extends Message> {
                 }
             }
         }
+        return hasUnknown;
     }
 
     /** Bytes are searched whole, since those of an Any are a message. */

@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * The proof that a generated class reads the bytes of the stored types as they are meant. Fields are paired by number, so names may
@@ -30,10 +30,11 @@ final class TypeFit {
     private final Map<String, List<EnumValueDescriptorProto>> enums = new HashMap<>();
     private final Set<List<Object>> visited = new HashSet<>();
 
-    private final Set<String> unmatched = new TreeSet<>();
+    /** The fields of the class whose names the tree lacks, each with what it gets instead. */
+    private final Map<String, String> unmatched = new TreeMap<>();
 
-    /** The number of migrations that have converted each field of the class that the tree has. */
-    private final Map<FieldDescriptor, Long> conversions = new LinkedHashMap<>();
+    /** The migrations that have converted each field of the class that the tree has. */
+    private final Map<FieldDescriptor, Set<UninterpretedOption>> conversions = new LinkedHashMap<>();
 
     /** A field of the class for each number that is another member of its oneof in the tree, by the message and that number. */
     private final Map<List<Object>, FieldDescriptor> alternatives = new HashMap<>();
@@ -72,7 +73,7 @@ final class TypeFit {
                 throw misfit(field, "was removed or moved by a migration");
             }
         }
-        own.getFields().forEach(field -> unmatched.add(field.getFullName()));
+        own.getFields().forEach(field -> unmatched.put(field.getFullName(), "unset"));
         for (FieldDescriptorProto other : stored.getFieldList()) {
             FieldDescriptor field = own.findFieldByNumber(other.getNumber());
             FieldDescriptor namesake = own.findFieldByName(other.getName());
@@ -80,14 +81,26 @@ final class TypeFit {
                 throw misfit(namesake, "has another number in the tree");
             } else if (field != null) {
                 compare(field, other);
+                unmatched.compute(
+                        field.getFullName(),
+                        (name, was) -> namesake == null ? "the value of " + other.getName() : null);
+                if (field.getRealContainingOneof() != null) {
+                    compareOneof(field, other, stored);
+                }
             }
-            if (namesake != null) {
-                unmatched.remove(namesake.getFullName());
-            }
-            if (field != null && field.getRealContainingOneof() != null && other.hasOneofIndex()) {
-                stored.getFieldList().stream()
-                        .filter(each -> each.hasOneofIndex() && each.getOneofIndex() == other.getOneofIndex())
-                        .forEach(each -> alternatives.put(List.of(own, each.getNumber()), field));
+        }
+    }
+
+    /** A class keeps only one member of a oneof, so the tree must not be able to set two. */
+    private void compareOneof(FieldDescriptor member, FieldDescriptorProto same, DescriptorProto stored)
+            throws IOException {
+        for (FieldDescriptorProto other : stored.getFieldList()) {
+            FieldDescriptor sibling = member.getContainingType().findFieldByNumber(other.getNumber());
+            if (same.hasOneofIndex() && other.hasOneofIndex() && same.getOneofIndex() == other.getOneofIndex()) {
+                alternatives.putIfAbsent(List.of(member.getContainingType(), other.getNumber()), member);
+            } else if (!member.equals(sibling)
+                    && member.getContainingOneof().getFields().contains(sibling)) {
+                throw misfit(member, "shares no oneof with " + other.getName() + " in the tree");
             }
         }
     }
@@ -97,10 +110,9 @@ final class TypeFit {
                 || field.isRepeated() != (stored.getLabel() == FieldDescriptorProto.Label.LABEL_REPEATED)) {
             throw misfit(field, "has another type in the tree");
         }
-        long count = stored.getOptions().getUninterpretedOptionList().stream()
-                .mapToLong(UninterpretedOption::getPositiveIntValue)
-                .sum();
-        conversions.merge(field, count, Math::max);
+        conversions
+                .computeIfAbsent(field, first -> new HashSet<>())
+                .addAll(stored.getOptions().getUninterpretedOptionList());
         DescriptorProto message = messages.get(stored.getTypeName()); // absent for children that are not read
         if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
             for (EnumValueDescriptorProto other : enums.getOrDefault(stored.getTypeName(), List.of())) {
@@ -124,7 +136,9 @@ final class TypeFit {
     /** Returns the fields that migrations have converted since earlier types. A tree that was restored to before them has none. */
     List<FieldDescriptor> convertedSince(TypeFit earlier) {
         return conversions.entrySet().stream()
-                .filter(now -> now.getValue() > earlier.conversions.getOrDefault(now.getKey(), Long.MAX_VALUE))
+                .filter(now -> !earlier.conversions
+                        .getOrDefault(now.getKey(), now.getValue())
+                        .containsAll(now.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -143,7 +157,7 @@ final class TypeFit {
     /** Such a field may be new or renamed, but also mistyped, or ahead of the migration that fills it. */
     void warnOfOtherNames() {
         if (!unmatched.isEmpty()) {
-            Live.LOG.warn("the tree lacks {}; each is unset, or has the value of the field with its number", unmatched);
+            Live.LOG.warn("the tree lacks the names of some fields, which are read as follows: {}", unmatched);
         }
     }
 

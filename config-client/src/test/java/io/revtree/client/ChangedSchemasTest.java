@@ -146,6 +146,32 @@ class ChangedSchemasTest {
     }
 
     @Test
+    void aOneofThatOnlyTheClassHasIsRefusedBeforeItLosesAValue() throws Exception {
+        Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
+        upgrade(schema(file -> shop(file).getFieldBuilder(9).clearOneofIndex()));
+
+        awaitStale(shop, "card shares no oneof with voucher");
+    }
+
+    @Test
+    void theCacheOfATreeWithAnotherMigrationDoesNotExcuseThisOne() throws Exception {
+        Path cache = folder.resolve("cache");
+        try (ServedMall lost = new ServedMall(folder)) {
+            lost.root.migrate(Migration.to(schema(file -> {})).map("Shop.mode", "y", "z"));
+            lost.client.cache(cache).watch(SHOP, Shop.class).close();
+            mall.root.migrate(Migration.to(schema(file -> {})).map("Shop.mode", "a", "b"));
+
+            Live<Shop> shop = RevtreeClient.to(mall.url(), lost.url())
+                    .tokenFile(mall.token)
+                    .cache(cache)
+                    .watch(SHOP, Shop.class);
+
+            assertThat(shop.get().getMode()).isEqualTo("a");
+            shop.close();
+        }
+    }
+
+    @Test
     void aMigrationThatLeavesTheNodesValuesAloneStopsNothing() throws Exception {
         Live<Shop> shop = mall.client.watch(SHOP, Shop.class);
         mall.root.add(

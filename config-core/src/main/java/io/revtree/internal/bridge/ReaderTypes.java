@@ -14,7 +14,9 @@ import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Type;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.schema.TreeSchema;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +51,7 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
     }
 
     public byte[] encode() {
-        Map<FieldDescriptor, Integer> conversions = conversions();
+        Map<FieldDescriptor, List<Long>> conversions = conversions();
         FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder();
         Set<String> seen = new HashSet<>();
         Queue<Descriptor> due = new ArrayDeque<>(List.of(node.descriptor()));
@@ -61,8 +65,8 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
                             .setStart(freed.number())
                             .setEnd(freed.number() + 1));
             for (FieldDescriptor field : type.getFields()) {
-                FieldDescriptorProto.Builder described =
-                        described(field, conversions.getOrDefault(field, 0) + lostLayers(field));
+                FieldDescriptorProto.Builder described = described(
+                        field, Stream.concat(conversions.getOrDefault(field, List.of()).stream(), lostLayers(field)));
                 if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
                     described.setTypeName(field.getEnumType().getFullName());
                     if (seen.add(described.getTypeName())) {
@@ -81,7 +85,7 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
         return file.build().toByteArray();
     }
 
-    private static FieldDescriptorProto.Builder described(FieldDescriptor field, int conversions) {
+    private static FieldDescriptorProto.Builder described(FieldDescriptor field, Stream<Long> migrations) {
         FieldDescriptorProto.Builder described = FieldDescriptorProto.newBuilder()
                 .setName(field.getName())
                 .setNumber(field.getNumber())
@@ -91,18 +95,18 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
         if (oneof != null) {
             described.setOneofIndex(oneof.getIndex());
         }
-        if (conversions > 0) {
-            described
-                    .getOptionsBuilder()
-                    .addUninterpretedOption(UninterpretedOption.newBuilder().setPositiveIntValue(conversions));
-        }
+        migrations.forEach(id -> described
+                .getOptionsBuilder()
+                .addUninterpretedOption(UninterpretedOption.newBuilder().setPositiveIntValue(id)));
         return described;
     }
 
-    /** Returns the number of migrations that have converted the values of each field. Types cannot show a mapping of values. */
-    private Map<FieldDescriptor, Integer> conversions() {
-        Map<FieldDescriptor, Integer> counts = new HashMap<>();
+    /** Returns the ids of the migrations that have converted the values of each field. Types cannot show a mapping of values. */
+    private Map<FieldDescriptor, List<Long>> conversions() {
+        Map<FieldDescriptor, List<Long>> ids = new HashMap<>();
+        int position = 0;
         for (Rewrite rewrite : schema.migrations().rewrites()) {
+            long id = id(position++, rewrite.toByteArray());
             ConvertedFields converted = new ConvertedFields(rewrite, new HashSet<>(), new HashSet<>());
             converted.collect(0, schema.root().descriptor());
             if (isEffective) {
@@ -111,22 +115,30 @@ public record ReaderTypes(TreeSchema schema, NodeType node, boolean hasChildren,
                         .map(pair -> pair.heir())
                         .toList());
             }
-            converted.fields.forEach(field -> counts.merge(field, 1, Integer::sum));
+            converted.fields.forEach(field ->
+                    ids.computeIfAbsent(field, first -> new ArrayList<>()).add(id));
         }
-        return counts;
+        return ids;
     }
 
-    /** Returns the number of layers' fields with the name of an heir's field that migrations have removed. */
-    private int lostLayers(FieldDescriptor field) {
+    /** Returns an id for each field of a layer that a migration has removed, and that had the name of an heir's field. */
+    private Stream<Long> lostLayers(FieldDescriptor field) {
         Inheritance inheritance = schema.inheritance();
         return isEffective
                         && inheritance
                                 .layers()
                                 .containsKey(field.getContainingType().getFullName())
-                ? (int) schema.migrations().freed().stream()
+                ? schema.migrations().freed().stream()
                         .filter(freed -> freed.name().equals(field.getName()) && inheritance.isLayer(freed.message()))
-                        .count()
-                : 0;
+                        .map(freed -> id(freed.number(), freed.message().getBytes(StandardCharsets.UTF_8)))
+                : Stream.empty();
+    }
+
+    /** A count would not do: a tree that is restored from a backup can get other migrations in the place of the lost ones. */
+    private static long id(int position, byte[] content) {
+        CRC32 checksum = new CRC32();
+        checksum.update(content);
+        return (long) position << Integer.SIZE | checksum.getValue();
     }
 
     private static boolean isMessage(FieldDescriptor field) {
