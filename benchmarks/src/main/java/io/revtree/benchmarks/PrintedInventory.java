@@ -104,7 +104,7 @@ public class PrintedInventory extends SideBySide {
 
     private void printInventory() {
         long complete = run("find", "/hosts/*", "--format", "ansible", "--group-by", "groups").stream()
-                .filter(line -> line.contains("all_setting0"))
+                .filter(line -> line.startsWith("\"h") && line.contains("all_setting0"))
                 .count();
         if (complete != HOSTS) {
             throw new IllegalStateException("only " + complete + " hosts have inherited values");
