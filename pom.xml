@@ -1016,7 +1016,6 @@
                   <revtree.regions.seeds>15</revtree.regions.seeds>
                   <revtree.rounds.divisor>16</revtree.rounds.divisor>
                   <revtree.sim.seeds>2</revtree.sim.seeds>
-                  <revtree.yaml.runs>500</revtree.yaml.runs>
                   <revtree.yaml.seeds>500</revtree.yaml.seeds>
                 </systemPropertyVariables>
               </configuration>
@@ -1043,7 +1042,6 @@
                   <revtree.edits>200</revtree.edits>
                   <revtree.moves.seeds>60</revtree.moves.seeds>
                   <revtree.regions.seeds>75</revtree.regions.seeds>
-                  <revtree.yaml.runs>2000</revtree.yaml.runs>
                   <revtree.yaml.seeds>2000</revtree.yaml.seeds>
                 </systemPropertyVariables>
               </configuration>
@@ -1072,7 +1070,6 @@
                   <revtree.fuzz.rounds>2000</revtree.fuzz.rounds>
                   <revtree.heap.shapes>.*</revtree.heap.shapes>
                   <revtree.leaks.all>true</revtree.leaks.all>
-                  <revtree.yaml.runs>50000</revtree.yaml.runs>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

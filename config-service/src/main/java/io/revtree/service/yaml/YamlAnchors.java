@@ -38,12 +38,16 @@ final class YamlAnchors {
 
     /** Forgets the value that had the anchor of a beginning one. */
     void begin(NodeEvent event) {
-        event.getAnchor().ifPresent(nodes::remove);
+        if (event.getAnchor().isPresent()) {
+            nodes.remove(event.getAnchor().get());
+        }
     }
 
     /** Remembers a value that has ended, unless a value within it has taken the name of its anchor. */
     void end(NodeEvent event, Node node) {
-        event.getAnchor().ifPresent(name -> nodes.putIfAbsent(name, node));
+        if (event.getAnchor().isPresent()) {
+            nodes.putIfAbsent(event.getAnchor().get(), node);
+        }
     }
 
     /**

@@ -2,7 +2,6 @@ package io.revtree.service.yaml;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.json.TextPosition;
@@ -17,7 +16,6 @@ public final class YamlText implements JsonSource {
     private final String ifEmpty;
     private final String ifSeveral;
     private @Nullable YamlDocument document;
-    private @Nullable JsonObject simple;
 
     /** Creates the text of a node. */
     public YamlText(String text) {
@@ -33,8 +31,7 @@ public final class YamlText implements JsonSource {
 
     @Override
     public JsonElement parse() {
-        JsonObject simple = simple();
-        return simple != null ? simple : document().value();
+        return document().value();
     }
 
     @Override
@@ -49,35 +46,24 @@ public final class YamlText implements JsonSource {
 
     @Override
     public JsonElement key(JsonObject object, String name) {
-        return simple() != null
-                ? new JsonPrimitive(new YamlScalar(name))
-                : document().key(object, name);
+        return document().key(object, name);
     }
 
     @Override
     public boolean definesAnchor(JsonObject object, String name) {
-        return simple() == null && document().definesAnchor(object, name);
+        return document().definesAnchor(object, name);
     }
 
     /** Returns whether the text has nothing but comments and empty documents, which {@link #parse} refuses. */
     public boolean isEmpty() {
-        return simple() == null && findDocument() == null;
+        return findDocument() == null;
     }
 
     private YamlEvents events() {
         return new YamlEvents(YamlEscapes.resolve(text));
     }
 
-    /** Returns the value if the text needs no full parser; null if it does. */
-    private @Nullable JsonObject simple() {
-        if (simple == null && document == null) {
-            simple = SimpleYaml.read(text);
-        }
-        return simple;
-    }
-
-    /** Returns the text as the full parser reads it. */
-    YamlDocument document() {
+    private YamlDocument document() {
         YamlDocument only = findDocument();
         if (only == null) {
             throw new InvalidJsonException(
