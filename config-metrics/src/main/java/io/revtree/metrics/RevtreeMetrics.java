@@ -21,6 +21,8 @@ import io.revtree.RuleViolationException;
 import io.revtree.StoreOperation;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,13 @@ public final class RevtreeMetrics implements ConfigObserver {
     private final Counter rolledBack;
     private final Counter setbacks;
     private final Counter cleaningFailures;
+
+    // The registry would build and sort the tags of a timer again for each call.
+    private final Map<String, Timer> commits = new ConcurrentHashMap<>();
+    private final Map<StoreCall, Timer> storeCalls = new ConcurrentHashMap<>();
+
+    private record StoreCall(StoreOperation operation, String outcome) {}
+
     private volatile Supplier<RootStatistics> statistics = () -> NONE;
     private volatile double commitsKept = Double.NaN;
     private volatile double objectsKept = Double.NaN;
@@ -145,13 +154,13 @@ public final class RevtreeMetrics implements ConfigObserver {
 
     @Override
     public void committed(String branch, Commit commit, Duration time, int tried, boolean merged) {
-        commitTimer(merged ? "merged" : "committed").record(time);
+        commits.computeIfAbsent(merged ? "merged" : "committed", this::commitTimer).record(time);
         tries.record(tried);
     }
 
     @Override
     public void commitFailed(String branch, Throwable fault, Duration time, int tried) {
-        commitTimer(kind(fault)).record(time);
+        commits.computeIfAbsent(kind(fault), this::commitTimer).record(time);
         tries.record(tried);
         if (fault instanceof MergeConflictException conflict) {
             conflicts.increment(conflict.conflicts().size());
@@ -171,13 +180,17 @@ public final class RevtreeMetrics implements ConfigObserver {
 
     @Override
     public void storeCalled(StoreOperation operation, Duration time, @Nullable Throwable fault) {
-        Timer.builder("revtree.store.calls")
+        StoreCall call = new StoreCall(operation, fault == null ? "success" : kind(fault));
+        storeCalls.computeIfAbsent(call, this::storeTimer).record(time);
+    }
+
+    private Timer storeTimer(StoreCall call) {
+        return Timer.builder("revtree.store.calls")
                 .description("Duration of calls to the store")
                 .tags(tags)
-                .tag("operation", name(operation))
-                .tag("outcome", fault == null ? "success" : kind(fault))
-                .register(registry)
-                .record(time);
+                .tag("operation", name(call.operation()))
+                .tag("outcome", call.outcome())
+                .register(registry);
     }
 
     private static String kind(Throwable fault) {
