@@ -54,8 +54,9 @@ public final class PageResource {
     }
 
     private static boolean isPlace(String path) {
-        String[] segments = path.split("/", 3);
-        return segments.length > 1 && PLACES.contains(segments[1]);
+        int start = path.indexOf('/') + 1;
+        int end = path.indexOf('/', start);
+        return start > 0 && PLACES.contains(path.substring(start, end < 0 ? path.length() : end));
     }
 
     /**

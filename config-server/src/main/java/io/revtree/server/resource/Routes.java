@@ -44,8 +44,8 @@ public final class Routes {
     /** The routes of each path, in the order of the table. */
     private final Map<String, List<Route>> byPath;
 
-    /** One route for each path that stands for many. */
-    private final List<Route> wide;
+    /** One route for each path that stands for many, by the {@linkplain #stem stem} of that path. */
+    private final Map<String, List<Route>> wide;
 
     /** @param metrics returns the metrics in the format of Prometheus; null for a server without them */
     public Routes(
@@ -109,7 +109,7 @@ public final class Routes {
         wide = byPath.values().stream()
                 .map(routes -> routes.get(0))
                 .filter(Route::isWide)
-                .toList();
+                .collect(Collectors.groupingBy(route -> stem(route.path())));
     }
 
     /**
@@ -140,12 +140,18 @@ public final class Routes {
 
     /** Returns the path of the wide routes that cover a path, or {@link #OTHER}. */
     private String widePath(String path) {
-        for (Route route : wide) {
+        for (Route route : wide.getOrDefault(stem(path), List.of())) {
             if (route.covers(path)) {
                 return route.path();
             }
         }
         return OTHER;
+    }
+
+    /** Returns the first two segments of a path, such as {@code /v1/tree}. No route has a placeholder in them. */
+    private static String stem(String path) {
+        int end = path.indexOf('/', "/v1/".length());
+        return end < 0 ? path : path.substring(0, end);
     }
 
     public List<Route> all() {

@@ -17,8 +17,10 @@ final class HeadCost {
     /** Returns the estimate in bytes. */
     static int of(Request request) {
         String url = String.valueOf(request.getHttpURI().getPathQuery());
-        int cost = url.length() * PER_URL_CHARACTER
-                + (int) url.chars().filter(next -> next == '&').count() * PER_PARAMETER;
+        int cost = url.length() * PER_URL_CHARACTER;
+        for (int at = url.indexOf('&'); at >= 0; at = url.indexOf('&', at + 1)) {
+            cost += PER_PARAMETER;
+        }
         for (HttpField header : request.getHeaders()) {
             cost += PER_HEADER
                     + header.getName().length()
