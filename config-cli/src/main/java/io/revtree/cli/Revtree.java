@@ -4,10 +4,8 @@ import io.revtree.cli.command.Program;
 import io.revtree.cli.completion.CompleteCommand;
 import io.revtree.cli.terminal.Style;
 import io.revtree.cli.terminal.Terminal;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,6 +40,11 @@ import picocli.CommandLine.Spec;
             "  REVTREE_PROTOC    the protobuf compiler that init, schema and migrate use"
         })
 final class Revtree implements Program, Runnable {
+
+    static {
+        // No option uses picocli's converters for these types, and looking them up takes a twentieth of a short command.
+        System.getProperties().putIfAbsent("picocli.converters.excludes", "java.sql.*,java.time.*");
+    }
 
     private final Terminal terminal;
 
@@ -80,33 +83,34 @@ final class Revtree implements Program, Runnable {
     }
 
     /**
-     * Returns the command line for these arguments. If they name a subcommand, it has no other ones, because describing
-     * all of them to picocli takes longer than most commands run.
+     * Returns the command line for these arguments. Picocli learns the options of only those subcommands that the arguments name, because
+     * describing all to it takes longer than most commands run. Help and completion also get the names and summaries of the others.
      */
     static CommandLine commandLine(Terminal terminal, String... args) {
         CommandLine line = new CommandLine(new Revtree(terminal));
-        Map<String, Class<?>> needed = Commands.byName();
-        needed.keySet().retainAll(named(args));
-        boolean aboutOthers = needed.containsKey("help") || needed.keySet().equals(Set.of(CompleteCommand.NAME));
-        if (needed.isEmpty() || aboutOthers) {
-            needed = Commands.byName();
-            line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Commands::list);
+        Map<String, Class<?>> all = Commands.byName();
+        String first = args.length == 0 ? "" : args[0];
+        if (all.containsKey(first) && !first.equals("help") && !first.equals(CompleteCommand.NAME)) {
+            return line.addSubcommand(first, all.get(first));
         }
-        needed.forEach(line::addSubcommand);
+        // Completion gets its line as one argument.
+        List<String> words = List.of(String.join(" ", args).split("[^\\w-]+", -1));
+        all.forEach((name, type) -> line.addSubcommand(name, words.contains(name) ? type : summaryOf(type)));
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Commands::list);
         return line;
+    }
+
+    /** Returns a subcommand without its options and its action. */
+    private static CommandSpec summaryOf(Class<?> type) {
+        Command declared = type.getAnnotation(Command.class);
+        CommandSpec summary = CommandSpec.create();
+        summary.usageMessage().description(declared.description()).hidden(declared.hidden());
+        return summary;
     }
 
     /** Returns whether a word is the name of a subcommand. */
     static boolean isCommand(String word) {
         return Commands.byName().containsKey(word);
-    }
-
-    /** Returns the words that may name the subcommand; for completion, those of the line that is completed too. */
-    private static List<String> named(String... args) {
-        if (args.length > 0 && args[0].equals(CompleteCommand.NAME)) {
-            return List.of(String.join(" ", args).split(" ", -1));
-        }
-        return Arrays.stream(args).limit(1).toList();
     }
 
     @Override

@@ -33,7 +33,8 @@ final class CommandModel {
                 OutputStream.nullOutputStream(),
                 Map.of());
         CommandModel model = new CommandModel();
-        model.add(Revtree.commandLine(terminal).getCommandSpec(), "");
+        String all = String.join(" ", Commands.byName().keySet());
+        model.add(Revtree.commandLine(terminal, "help", all).getCommandSpec(), "");
         return model.uses;
     }
 
