@@ -50,7 +50,7 @@ final class ReleaseComparison {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<String> releases = RevtreeJar.releases();
+        List<String> releases = List.copyOf(RevtreeJar.releases().keySet());
         List<String> words = new ArrayList<>(List.of(arguments));
         if (words.contains("-h") || words.contains("--help")) {
             System.out.println(usage(releases));

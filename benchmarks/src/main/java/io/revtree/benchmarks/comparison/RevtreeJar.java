@@ -14,6 +14,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,7 +24,11 @@ import java.util.stream.Stream;
 record RevtreeJar(String name, Path file) {
 
     private static final Path CHECKOUT = CommandStarts.own();
-    private static final Path RELEASES = CHECKOUT.resolve("integration-tests/releases");
+
+    /** The folders of the releases whose classes are kept, and of those that {@code benchmarks/compare} builds. */
+    private static final List<Path> RELEASES =
+            List.of(CHECKOUT.resolve("integration-tests/releases"), CHECKOUT.resolve("benchmarks/target/releases"));
+
     private static final Pattern OWN_ENTRY =
             Pattern.compile("/(io/revtree/|revtree/|META-INF/services/io\\.revtree\\.).*");
 
@@ -29,14 +36,16 @@ record RevtreeJar(String name, Path file) {
         return new RevtreeJar("this build", CHECKOUT.resolve("config-cli/target/revtree.jar"));
     }
 
-    /** Returns the releases whose classes are kept, oldest first. */
-    static List<String> releases() throws IOException {
-        try (Stream<Path> folders = Files.list(RELEASES)) {
-            return folders.filter(folder -> Files.exists(folder.resolve("revtree.jar")))
-                    .map(folder -> folder.getFileName().toString())
-                    .sorted(Comparator.comparing(ModuleDescriptor.Version::parse))
-                    .toList();
+    /** Returns the jars with the classes of releases, by rising version. */
+    static NavigableMap<String, Path> releases() throws IOException {
+        NavigableMap<String, Path> jars = new TreeMap<>(Comparator.comparing(ModuleDescriptor.Version::parse));
+        for (Path releases : RELEASES) {
+            try (Stream<Path> folders = Files.list(releases)) {
+                folders.filter(folder -> Files.exists(folder.resolve("revtree.jar")))
+                        .forEach(folder -> jars.put(folder.getFileName().toString(), folder.resolve("revtree.jar")));
+            }
         }
+        return jars;
     }
 
     /** Writes a jar with the classes of a release, the third-party libraries of this build, and no class of this build. */
@@ -44,7 +53,7 @@ record RevtreeJar(String name, Path file) {
         Files.copy(ofThisBuild().file(), file);
         try (FileSystem jar = FileSystems.newFileSystem(file);
                 FileSystem released =
-                        FileSystems.newFileSystem(RELEASES.resolve(release).resolve("revtree.jar"))) {
+                        FileSystems.newFileSystem(Objects.requireNonNull(releases().get(release)))) {
             for (Path entry : entries(jar)) {
                 if (OWN_ENTRY.matcher(entry.toString()).matches()) {
                     Files.delete(entry);
