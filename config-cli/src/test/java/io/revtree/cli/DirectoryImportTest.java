@@ -64,6 +64,43 @@ class DirectoryImportTest {
     }
 
     @Test
+    void anEmptySubdirectoryIsSkippedAndChangesNothing() throws IOException {
+        revtree.file("in/adapters/.gitkeep", "");
+        Files.createDirectories(Path.of(directory, "archive"));
+        revtree.run("import", directory).fails(1, "has no .yaml, .yml or .json file");
+
+        revtree.file("in/devices/olt-9.yaml", "vlan: 9");
+        String adapters = revtree.run("export", "/adapters").out();
+        Result plain = revtree.run("import", directory);
+        assertThat(plain.code()).as(plain.err()).isZero();
+        assertThat(plain.err()).contains("skipped", "adapters and 1 more; an empty directory changes nothing");
+        revtree.run("get", "/devices/olt-9", "--field", "vlan").prints("9");
+
+        revtree.file("in/sites/faro.yaml", "racks: 2");
+        Result extended = revtree.run("import", directory, "--extend");
+        assertThat(extended.code()).as(extended.err()).isZero();
+        revtree.run("get", "/sites/faro", "--field", "racks").prints("2");
+        assertThat(revtree.run("export", "/adapters").out()).isEqualTo(adapters);
+        assertThat(revtree.run("ls", "/archive").code()).isNotZero();
+    }
+
+    @Test
+    void aSubdirectoryWithOnlyOtherFilesIsRefused() {
+        revtree.file("in/adapters/all.csv", "id\na");
+        revtree.file("in/devices/olt-9.yaml", "vlan: 9");
+        revtree.run("import", directory).fails(1, "adapters has no .yaml, .yml or .json file");
+    }
+
+    @Test
+    void theHelpTellsThatADirectoryOfContainersHasNoDocumentOfItsOwn() {
+        revtree.file("in/devices/olt-9.yaml", "vlan: 9");
+        revtree.file("in/notes.yaml", "");
+        revtree.run("import", directory).fails(1, "not a container with keys");
+        assertThat(revtree.run("import", "--help").out().replaceAll("\\s+", " "))
+                .contains("must then have no YAML or JSON file of its own");
+    }
+
+    @Test
     void aNameCanBeAKeyOfSeveralFields() {
         revtree.file("in/olt-1,9.yaml", "");
         revtree.run("import", directory, "/logical_devices/l/ports").commit();

@@ -66,12 +66,15 @@ final class DirectoryInput implements ImportInput {
         return parts.isEmpty() ? extender.directory(directory, path) : extender.directories(parts);
     }
 
-    /** Returns the directories for the containers of the root; none if the directory itself is for a container. */
+    /** Returns the directories for the containers of the root, without empty ones; none if the directory itself is for a container. */
     private List<Path> subdirectories(String path) {
         List<Path> entries = ConfigPath.parse(path).isRoot() ? DocumentFiles.entries(directory) : List.of();
-        return entries.stream().anyMatch(DocumentFiles::isDocument)
-                ? List.of()
-                : entries.stream().filter(Files::isDirectory).toList();
+        if (entries.stream().anyMatch(DocumentFiles::isDocument)) {
+            return List.of();
+        }
+        List<Path> all = entries.stream().filter(Files::isDirectory).toList();
+        List<Path> filled = all.stream().filter(each -> !DocumentFiles.entries(each).isEmpty()).toList();
+        return filled.isEmpty() ? all : filled; // an import without any file is refused at the first of them
     }
 
     @Override
@@ -84,11 +87,7 @@ final class DirectoryInput implements ImportInput {
         if (parts.isEmpty()) {
             read(directory, path, tree, reader, edits, clearing);
         } else {
-            noteSkipped(
-                    DocumentFiles.entries(directory).stream()
-                            .filter(entry -> !parts.contains(entry))
-                            .toList(),
-                    "only the subdirectories are imported");
+            noteSkippedBeside(parts);
             ChildPaths fields = new ChildPaths(tree.state().schema());
             for (Path part : parts) {
                 read(part, "/" + fields.rootField(String.valueOf(part.getFileName())), tree, reader, edits, clearing);
@@ -180,6 +179,14 @@ final class DirectoryInput implements ImportInput {
                 entries.getOrDefault(false, List.of()),
                 "only the YAML and JSON files directly in the directory are imported");
         return files;
+    }
+
+    private void noteSkippedBeside(List<Path> subdirectories) {
+        List<Path> others = DocumentFiles.entries(directory).stream()
+                .filter(entry -> !subdirectories.contains(entry))
+                .toList();
+        noteSkipped(others.stream().filter(entry -> !Files.isDirectory(entry)).toList(), "only the subdirectories are imported");
+        noteSkipped(others.stream().filter(Files::isDirectory).toList(), "an empty directory changes nothing");
     }
 
     private void noteSkipped(List<Path> skipped, String reason) {

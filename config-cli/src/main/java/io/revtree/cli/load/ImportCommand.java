@@ -56,7 +56,8 @@ import picocli.CommandLine.TypeConversionException;
             "Fields and children that are not in the file are removed. Equal ones stay unchanged. The limit is 64 MiB;"
                     + " import a larger tree in parts.",
             "Each YAML or JSON file of a directory replaces or adds the child with its name as the key. Other children stay."
-                    + " Without a PATH, each subdirectory is imported into the container with its name, in one commit.",
+                    + " Without a PATH, each subdirectory is imported into the container with its name, in one commit."
+                    + " The directory must then have no YAML or JSON file of its own.",
             "A table changes only its rows and columns, and adds missing nodes; an empty cell changes nothing."
         },
         footer = {
