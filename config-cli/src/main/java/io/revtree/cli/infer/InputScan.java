@@ -68,11 +68,11 @@ final class InputScan {
     }
 
     /**
-     * Reads directories and files, and reports the errors of all documents together.
+     * Adds the content of directories and files to the {@link #children}, and reports the errors of all documents together.
      *
      * @param target the {@linkplain InferredChild#name name} of the only argument, whose subdirectories are then skipped; null to name each after itself
      */
-    List<InferredChild> read(List<Path> arguments, @Nullable String target, Function<String, TableFile> tables) {
+    void read(List<Path> arguments, @Nullable String target, Function<String, TableFile> tables) {
         for (Path argument : arguments) {
             if (!scan(argument, target, tables)) {
                 throw new CommandFault(
@@ -85,6 +85,10 @@ final class InputScan {
         if (children.isEmpty()) {
             throw new CommandFault("no .yaml, .yml, .json or .csv file was found; give the directory that has them");
         }
+    }
+
+    /** Returns the children that all calls of {@link #read} have found. */
+    List<InferredChild> children() {
         return children;
     }
 

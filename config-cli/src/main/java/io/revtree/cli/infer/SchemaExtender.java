@@ -71,12 +71,12 @@ public final class SchemaExtender {
 
     /** Returns the schema for the files of directories, each in the container of the root that has its name. */
     public ExtendedSchema directories(List<Path> directories) {
-        List<InferredChild> children = List.of();
-        for (Path each : directories) { // the scan adds them up
+        for (Path each : directories) {
             String container = paths.rootField(String.valueOf(each.getFileName()));
-            children = scan.read(List.of(each), container, name -> tables.read(name, terminal.in()));
+            scan.read(List.of(each), container, name -> tables.read(name, terminal.in()));
         }
-        return extended(children, directories.stream().map(Path::toString).toList(), null);
+        return extended(
+                scan.children(), directories.stream().map(Path::toString).toList(), null);
     }
 
     /** Returns the schema for a document at a path, whose last field may be new. */
@@ -92,16 +92,13 @@ public final class SchemaExtender {
 
     /** Returns the schema for the rows of a table in the container at a path, which may be new. */
     public ExtendedSchema table(TableFile file, String path) {
-
         return extended(List.of(scan.table(file, paths.nameOf(path))), List.of(file.name()), path);
     }
 
     /** Returns the schema for directories and files, each under its own name unless a path is given. */
     ExtendedSchema sources(List<Path> sources, @Nullable String path) {
-        return extended(
-                scan.read(sources, path == null ? null : paths.nameOf(path), name -> tables.read(name, terminal.in())),
-                sources.stream().map(Path::toString).toList(),
-                path);
+        scan.read(sources, path == null ? null : paths.nameOf(path), name -> tables.read(name, terminal.in()));
+        return extended(scan.children(), sources.stream().map(Path::toString).toList(), path);
     }
 
     private ExtendedSchema extended(List<InferredChild> children, List<String> input, @Nullable String path) {

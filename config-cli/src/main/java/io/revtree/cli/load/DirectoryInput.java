@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -51,6 +52,13 @@ final class DirectoryInput implements ImportInput {
 
     /** The source of each child. */
     private final Map<ConfigPath, SourceMap> maps = new HashMap<>();
+
+    /**
+     * The content of one file.
+     *
+     * @param clearsNode true if the file is empty, and its node would lose stored values
+     */
+    private record Child(Path file, Edit edit, boolean clearsNode) {}
 
     /** @param withMarkup hears of the files of {@link DocumentFiles#withMarkup} */
     DirectoryInput(Path directory, Consumer<List<String>> withMarkup, boolean isDryRun, Terminal terminal) {
@@ -73,73 +81,79 @@ final class DirectoryInput implements ImportInput {
             return List.of();
         }
         List<Path> all = entries.stream().filter(Files::isDirectory).toList();
-        List<Path> filled = all.stream().filter(each -> !DocumentFiles.entries(each).isEmpty()).toList();
+        List<Path> filled = all.stream()
+                .filter(each -> !DocumentFiles.entries(each).isEmpty())
+                .toList();
         return filled.isEmpty() ? all : filled; // an import without any file is refused at the first of them
     }
 
     @Override
     public Outcome put(String path, ImportTarget tree) {
         maps.clear();
-        List<Edit> edits = new ArrayList<>();
-        List<Path> clearing = new ArrayList<>();
         DocumentFiles reader = new DocumentFiles(ProgressPrinter.ofFolders(terminal));
-        List<Path> parts = subdirectories(path);
-        if (parts.isEmpty()) {
-            read(directory, path, tree, reader, edits, clearing);
-        } else {
-            noteSkippedBeside(parts);
-            ChildPaths fields = new ChildPaths(tree.state().schema());
-            for (Path part : parts) {
-                read(part, "/" + fields.rootField(String.valueOf(part.getFileName())), tree, reader, edits, clearing);
+        List<Child> children = new ArrayList<>();
+        containers(path, tree.state().schema()).forEach((source, container) -> {
+            TypedPath place = tree.state().place(container);
+            PathDeclaration declared = PathDeclaration.of(tree.state().schema(), place.path());
+            if (!place.isContainer() || declared.keyFields().isEmpty()) {
+                throw notKeyed(place, declared);
             }
-        }
+            List<Path> files = files(source);
+            if (children.size() + files.size() > tree.state().editsMax()) {
+                throw Write.tooManyEdits(children.size() + files.size());
+            }
+            reader.readChildren(files, file -> children.add(read(file, place, declared, tree)));
+        });
         reader.refuseErrors(
                 directory.toString(), "nothing was committed" + (reader.lacksFields() ? "; " + EXTEND_ADVICE : ""));
         withMarkup.accept(reader.withMarkup());
+        List<Path> clearing =
+                children.stream().filter(Child::clearsNode).map(Child::file).toList();
         if (!clearing.isEmpty() && !isDryRun) {
             confirm(clearing);
         }
-        return tree.write(edits);
+        return tree.write(children.stream().map(Child::edit).toList());
     }
 
-    /** Adds the edits for one container, and the empty files that would clear a node. */
-    private void read(
-            Path source, String path, ImportTarget tree, DocumentFiles reader, List<Edit> edits, List<Path> clearing) {
-        TypedPath place = tree.state().place(path);
-        Schema schema = tree.state().schema();
-        PathDeclaration declared = PathDeclaration.of(schema, place.path());
-        if (!place.isContainer() || declared.keyFields().isEmpty()) {
-            throw notKeyed(place, declared);
+    /** Returns the path of the container for each directory that is imported. */
+    private Map<Path, String> containers(String path, Schema schema) {
+        List<Path> subdirectories = subdirectories(path);
+        if (subdirectories.isEmpty()) {
+            return Map.of(directory, path);
         }
-        List<Path> files = files(source);
-        if (edits.size() + files.size() > tree.state().editsMax()) {
-            throw Write.tooManyEdits(edits.size() + files.size());
+        noteSkippedBeside(subdirectories);
+        ChildPaths fields = new ChildPaths(schema);
+        Map<Path, String> containers = new LinkedHashMap<>();
+        subdirectories.forEach(
+                each -> containers.put(each, "/" + fields.rootField(String.valueOf(each.getFileName()))));
+        return containers;
+    }
+
+    /** Reads a file as a child of a container, and keeps its source for {@link #locate}. */
+    private Child read(ChildFile written, TypedPath container, PathDeclaration declared, ImportTarget tree) {
+        boolean isEmpty = written.members().isEmpty(); // before the key fields are added
+        ChildFile file = written.asNode(container.type());
+        String key = complete(file, declared);
+        JsonSource text = new ParsedValue(file.text(), file.members(), "$");
+        Message node = tree.codec().readWhole(text, container.type());
+        if (!declared.keyOf(node, 0, container.path().toString()).equals(key)) {
+            throw new InvalidJsonException(
+                    text.positionOf("$." + declared.keyFields().get(0)),
+                    "the key (" + String.join(", ", declared.keyFields())
+                            + ") differs from the name of the file; leave it out, or rename the file");
         }
-        reader.readChildren(files, written -> {
-            boolean isEmpty = written.members().isEmpty();
-            ChildFile file = written.asNode(place.type());
-            String key = complete(file, declared);
-            JsonSource text = new ParsedValue(file.text(), file.members(), "$");
-            Message node = tree.codec().readWhole(text, place.type());
-            if (!declared.keyOf(node, 0, path).equals(key)) {
-                throw new InvalidJsonException(
-                        text.positionOf("$." + declared.keyFields().get(0)),
-                        "the key (" + String.join(", ", declared.keyFields())
-                                + ") differs from the name of the file; leave it out, or rename the file");
-            }
-            ConfigPath child = place.path().with(key);
-            new ChildKeys(tree.json(), declared, child, text).checkNode(node);
-            SourceMap map = new SourceMap.Source(file.file().toString(), file.text(), schema).ofNode(child, node);
-            if (maps.putIfAbsent(child, map) != null) {
-                throw new InputException("another file is " + child + " too; rename or remove one of them");
-            }
-            if (isEmpty
-                    && tree.state().exists(child.toString())
-                    && tree.state().get(child.toString(), 1).getSerializedSize() > node.getSerializedSize()) {
-                clearing.add(file.file());
-            }
-            edits.add(new Edit.Put(child.toString(), node, true));
-        });
+        ConfigPath child = container.path().with(key);
+        new ChildKeys(tree.json(), declared, child, text).checkNode(node);
+        SourceMap map = new SourceMap.Source(
+                        file.file().toString(), file.text(), tree.state().schema())
+                .ofNode(child, node);
+        if (maps.putIfAbsent(child, map) != null) {
+            throw new InputException("another file is " + child + " too; rename or remove one of them");
+        }
+        boolean clearsNode = isEmpty
+                && tree.state().exists(child.toString())
+                && tree.state().get(child.toString(), 1).getSerializedSize() > node.getSerializedSize();
+        return new Child(file.file(), new Edit.Put(child.toString(), node, true), clearsNode);
     }
 
     /** A failed generator leaves an empty file, and a driver would pass that on to the device. */
@@ -185,7 +199,9 @@ final class DirectoryInput implements ImportInput {
         List<Path> others = DocumentFiles.entries(directory).stream()
                 .filter(entry -> !subdirectories.contains(entry))
                 .toList();
-        noteSkipped(others.stream().filter(entry -> !Files.isDirectory(entry)).toList(), "only the subdirectories are imported");
+        noteSkipped(
+                others.stream().filter(entry -> !Files.isDirectory(entry)).toList(),
+                "only the subdirectories are imported");
         noteSkipped(others.stream().filter(Files::isDirectory).toList(), "an empty directory changes nothing");
     }
 
