@@ -45,8 +45,8 @@ def mark_missing_files(inventory: Any) -> None:
             host.vars[name] = unavailable(name, f"does not exist in a driver; use playbook_dir, or give the driver -e {name}=PATH")
 
 
-def refuse_partial_views(target: str, has_fleet: bool) -> None:
-    """Makes a task fail where it would take the one host of this call for the whole fleet, or miss variables that lie in files."""
+def refuse_partial_fleet(target: str, has_fleet: bool) -> None:
+    """Makes a task fail that needs something of the other hosts which this call lacks. Ansible would take one host for the whole fleet."""
     from ansible.errors import AnsibleError
     from ansible.inventory.manager import InventoryManager
     from ansible.vars.hostvars import HostVars
@@ -63,10 +63,7 @@ def refuse_partial_views(target: str, has_fleet: bool) -> None:
         around(InventoryManager, "get_host", lambda get, _, name: get(name) or refuse(f"the reference to {name}"))
         around(InventoryManager, "_apply_subscript", lambda _, __, hosts, index: refuse("a pattern with an index") if index else hosts)
 
-    def get_vars(original: Any, manager: Any, *args: Any, **named: Any) -> Any:
-        for kind in ("group_vars", "host_vars") if named.get("play") else ():
-            if any((folder := Path(manager._loader.get_basedir(), kind)).glob("[!.]*")):
-                raise AnsibleError(f"{folder} would be ignored; bring it into the tree with convert --playbook-dir, and move it away")
+    def get_vars(original: Any, _: Any, *args: Any, **named: Any) -> Any:
         found = original(*args, **named)
         for scope in found, found.get("vars", {}):
             for name in reasons.keys() & scope.keys():
@@ -82,6 +79,22 @@ def refuse_partial_views(target: str, has_fleet: bool) -> None:
 
     around(VariableManager, "get_vars", get_vars)
     around(HostVars, "raw_get", raw_get)
+
+
+def refuse_variable_folders() -> None:
+    """Makes a play fail that has group_vars or host_vars beside it, since a driver takes these variables only from the tree."""
+    from ansible.errors import AnsibleError
+    from ansible.vars.manager import VariableManager
+
+    def get_vars(original: Any, manager: Any, *args: Any, **named: Any) -> Any:
+        if named.get("play"):
+            for kind in "group_vars", "host_vars":
+                folder = Path(manager._loader.get_basedir(), kind)
+                if any(folder.glob("[!.]*")):
+                    raise AnsibleError(f"{folder} would be ignored; bring it into the tree with convert --playbook-dir, and move it away")
+        return original(*args, **named)
+
+    around(VariableManager, "get_vars", get_vars)
 
 
 class HostRun:
