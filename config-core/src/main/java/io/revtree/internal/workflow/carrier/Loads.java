@@ -12,7 +12,7 @@ import io.revtree.internal.workflow.due.InputChanges;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.ReadChanges;
 import io.revtree.internal.workflow.due.Records;
-import io.revtree.internal.workflow.due.ResealedDigests;
+import io.revtree.internal.workflow.due.ResealedAncestors;
 import io.revtree.internal.workflow.due.Resealer;
 import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.due.Timeline;
@@ -58,7 +58,7 @@ public final class Loads {
     private final Records records;
     private final Timeline timeline;
     private final CommitState head;
-    private final ResealedDigests digests;
+    private final ResealedAncestors ancestors;
     private final Rollbacks rollbacks;
     private final ExpectedReads expected;
     private final ReadChanges readChanges;
@@ -67,13 +67,13 @@ public final class Loads {
     private @Nullable SharedLoad reader;
     private List<Change> recent = List.of();
 
-    public Loads(Records records, Timeline timeline, ResealedDigests digests, Rollbacks rollbacks) {
+    public Loads(Records records, Timeline timeline, ResealedAncestors ancestors, Rollbacks rollbacks) {
         this.records = records;
         this.timeline = timeline;
         this.head = timeline.head();
-        this.digests = digests;
+        this.ancestors = ancestors;
         this.rollbacks = rollbacks;
-        this.readChanges = new ReadChanges(timeline, digests);
+        this.readChanges = new ReadChanges(timeline, ancestors);
         this.expected = new ExpectedReads(records, head);
         Cursor cursor = records.header().getCursor();
         this.firstUnseen = head.continues(cursor) ? cursor.getSequence() + 1 : 0;
@@ -191,7 +191,7 @@ public final class Loads {
                 .toList();
         return state == null
                 ? UNKNOWN
-                : InputChanges.inputAt(state, path, reads, digests).build();
+                : InputChanges.inputAt(state, path, reads, ancestors).build();
     }
 
     /** The fields of a target stand for the reads within it. */
@@ -233,7 +233,7 @@ public final class Loads {
                 || !inputs.getWanted().getDigest().equals(inputs.getPassed().getDigest())) {
             inputs.getWanted().getReadsList().forEach(read -> records.readers().expect(read.getRead(), path, true));
         }
-        InputChanges found = new InputChanges(path, inputs.getWanted(), timeline, digests, readChanges);
+        InputChanges found = new InputChanges(path, inputs.getWanted(), timeline, ancestors, readChanges);
         List<Change> changes =
                 found.since(inputs.getPassed(), since - 1, () -> passedContent(path, inputs.getPassed(), since));
         if (!isTouched || !changes.isEmpty()) {
@@ -296,10 +296,10 @@ public final class Loads {
         try {
             CommitState state = since == 0 || passed.equals(UNKNOWN) ? null : timeline.at(since - 1);
             return state != null
-                            && (copy.isEmpty() || digests.mayBeResealed(state))
+                            && (copy.isEmpty() || ancestors.mayBeResealed(state))
                             && state.era() == head.era()
                             && state.has(path)
-                    ? digests.at(state, path).content(path)
+                    ? ancestors.stateAt(state, path).content(path)
                     : copy;
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return copy;
@@ -337,7 +337,7 @@ public final class Loads {
         Result passed = inputs(carrier).getPassed();
         CommitState state = carrier.isTouched() && old.since() > 0 ? timeline.at(old.since() - 1) : null;
         if (state != null && state.era() == head.era() && state.isSameFor(carrier.path(), passed)) {
-            inputs.setPassed(InputChanges.inputAt(state, carrier.path(), passed.getReadsList(), digests));
+            inputs.setPassed(InputChanges.inputAt(state, carrier.path(), passed.getReadsList(), ancestors));
         }
         return new Load(old.changes(), old.ring(), old.unit(), old.since(), encode(inputs.build()));
     }

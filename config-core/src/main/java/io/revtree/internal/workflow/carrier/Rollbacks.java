@@ -8,7 +8,7 @@ import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.InputChanges;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
-import io.revtree.internal.workflow.due.ResealedDigests;
+import io.revtree.internal.workflow.due.ResealedAncestors;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.Timeline;
 import io.revtree.internal.workflow.plan.Carrier;
@@ -30,14 +30,14 @@ public final class Rollbacks {
 
     private final Records records;
     private final Timeline timeline;
-    private final ResealedDigests digests;
+    private final ResealedAncestors ancestors;
     private final DeadlineGuard deadlines;
     private @Nullable NavigableSet<Long> undecided;
 
-    public Rollbacks(Records records, Timeline timeline, ResealedDigests digests, DeadlineGuard deadlines) {
+    public Rollbacks(Records records, Timeline timeline, ResealedAncestors ancestors, DeadlineGuard deadlines) {
         this.records = records;
         this.timeline = timeline;
-        this.digests = digests;
+        this.ancestors = ancestors;
         this.deadlines = deadlines;
     }
 
@@ -106,13 +106,13 @@ public final class Rollbacks {
         try {
             CommitState applied = row.since() == 0 ? null : timeline.at(row.since() - 1);
             if (applied != null) {
-                List<ByteString> state = digests(applied, row.path());
+                List<ByteString> state = ancestors(applied, row.path());
                 for (Step rollback : timeline.rollbackStepsAfter(row.since() - 1)) {
-                    state = state.equals(digests(rollback.before(), row.path()))
-                            ? digests(rollback.after(), row.path())
+                    state = state.equals(ancestors(rollback.before(), row.path()))
+                            ? ancestors(rollback.after(), row.path())
                             : state;
                 }
-                return state.equals(digests(timeline.head(), row.path()));
+                return state.equals(ancestors(timeline.head(), row.path()));
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // as for a missing commit
@@ -120,11 +120,13 @@ public final class Rollbacks {
         return row.since() == row.rollback();
     }
 
-    private List<ByteString> digests(CommitState state, String path) {
+    private List<ByteString> ancestors(CommitState state, String path) {
         Stream<String> reads = Stream.ofNullable(records.result(path))
                 .flatMap(last -> Stream.concat(
                         last.getReadsList().stream().map(ReadDigest::getRead), last.getDroppedList().stream()));
-        return Stream.concat(Stream.of(digests.of(state, path)), reads.map(read -> digests.of(state, new Read(read))))
+        return Stream.concat(
+                        Stream.of(ancestors.digest(state, path)),
+                        reads.map(read -> ancestors.digest(state, new Read(read))))
                 .toList();
     }
 }

@@ -24,26 +24,26 @@ public final class InputChanges {
     private final Result wanted;
     private final Timeline timeline;
     private final CommitState head;
-    private final ResealedDigests digests;
+    private final ResealedAncestors ancestors;
     private final ReadChanges reads;
     private final Map<ByteString, List<Change>> fieldsByDigest = new HashMap<>();
     private final Map<Long, Optional<List<Change>>> bySequence = new HashMap<>();
 
-    public InputChanges(String path, Result wanted, Timeline timeline, ResealedDigests digests, ReadChanges reads) {
+    public InputChanges(String path, Result wanted, Timeline timeline, ResealedAncestors ancestors, ReadChanges reads) {
         this.reads = reads;
         this.path = path;
         this.wanted = wanted;
         this.timeline = timeline;
         this.head = timeline.head();
-        this.digests = digests;
+        this.ancestors = ancestors;
     }
 
     /** Returns the input that a target with some reads had in an ancestor of the head. */
     public static Result.Builder inputAt(
-            CommitState state, String path, List<ReadDigest> reads, ResealedDigests digests) {
-        Result.Builder input = Result.newBuilder().setDigest(digests.of(state, path));
+            CommitState state, String path, List<ReadDigest> reads, ResealedAncestors ancestors) {
+        Result.Builder input = Result.newBuilder().setDigest(ancestors.digest(state, path));
         for (ReadDigest read : input.getDigest().isEmpty() ? List.<ReadDigest>of() : reads) {
-            input.addReads(read.toBuilder().setDigest(digests.of(state, new Read(read.getRead()))));
+            input.addReads(read.toBuilder().setDigest(ancestors.digest(state, new Read(read.getRead()))));
         }
         return input;
     }
@@ -103,9 +103,9 @@ public final class InputChanges {
             return Optional.ofNullable(sequence < 0 ? null : timeline.at(sequence))
                     .filter(state -> state.era() == head.era())
                     .map(state -> since(
-                            inputAt(state, path, wanted.getReadsList(), digests),
+                            inputAt(state, path, wanted.getReadsList(), ancestors),
                             sequence,
-                            () -> digests.at(state, path).content(path)));
+                            () -> ancestors.stateAt(state, path).content(path)));
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return Optional.empty();
         }

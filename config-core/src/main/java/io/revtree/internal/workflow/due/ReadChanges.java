@@ -23,13 +23,13 @@ public final class ReadChanges {
 
     private final Timeline timeline;
     private final CommitState head;
-    private final ResealedDigests digests;
+    private final ResealedAncestors ancestors;
     private final Map<Since, List<Change>> known = new HashMap<>();
 
-    public ReadChanges(Timeline timeline, ResealedDigests digests) {
+    public ReadChanges(Timeline timeline, ResealedAncestors ancestors) {
         this.timeline = timeline;
         this.head = timeline.head();
-        this.digests = digests;
+        this.ancestors = ancestors;
     }
 
     /** Returns the change whose value is the whole result of a read. */
@@ -75,7 +75,7 @@ public final class ReadChanges {
                     ? List.of()
                     : new PlaceDiff(
                                     head.typeAt(node),
-                                    digests.at(earlier, node).tree().readOwn(node),
+                                    ancestors.stateAt(earlier, node).tree().readOwn(node),
                                     head.tree().readOwn(node))
                             .changes();
         } catch (CorruptObjectException | PrunedRevisionException e) {

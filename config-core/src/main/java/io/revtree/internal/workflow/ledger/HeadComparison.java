@@ -18,7 +18,7 @@ import io.revtree.internal.workflow.due.Lineage;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.ReadableTargets;
 import io.revtree.internal.workflow.due.Records;
-import io.revtree.internal.workflow.due.ResealedDigests;
+import io.revtree.internal.workflow.due.ResealedAncestors;
 import io.revtree.internal.workflow.due.Resealer;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.due.TargetPattern;
@@ -81,13 +81,13 @@ final class HeadComparison {
         this.cursor = records.header().getCursor();
         this.continues = head.continues(cursor);
         this.resealer = new Resealer(repository, timeline);
-        ResealedDigests digests = new ResealedDigests(repository, head);
-        this.rollbacks = new Rollbacks(records, timeline, digests, deadlines);
+        ResealedAncestors ancestors = new ResealedAncestors(repository, head);
+        this.rollbacks = new Rollbacks(records, timeline, ancestors, deadlines);
         this.carriers = records.hasWaves()
                 ? Optional.of(new Carriers(
                         records,
                         timeline,
-                        new Loads(records, timeline, digests, rollbacks),
+                        new Loads(records, timeline, ancestors, rollbacks),
                         rollbacks,
                         repository.now()))
                 : Optional.empty();
