@@ -28,7 +28,7 @@ record RootParts(
         List<Workflow> workflows) {
     static RootParts of(Repository repository, SpanSizes spanSizes) {
         HistoryIndex index = new HistoryIndex(repository, spanSizes);
-        repository.commits().useShortcuts(index::reader);
+        repository.commits().useShortcuts(index::shortcuts);
         Branches branches = new Branches(repository, index);
         BranchWatchers watches = new BranchWatchers(repository);
         ProposalRecords proposals = new ProposalRecords(

@@ -7,6 +7,7 @@ import io.revtree.internal.commit.branch.CommitFollower;
 import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.graph.Shortcuts;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
@@ -62,6 +63,11 @@ public final class HistoryIndex implements CommitFollower {
     /** Returns a reader for one question, which asks the store for the index when it first needs it. */
     public IndexReader reader() {
         return new IndexReader(repository, sizes, this::readOrEmpty);
+    }
+
+    /** Returns the shortcuts for one walk through history. */
+    public Shortcuts shortcuts() {
+        return new IndexShortcuts(reader());
     }
 
     private IndexTree readOrEmpty() {

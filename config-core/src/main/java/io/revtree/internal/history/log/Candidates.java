@@ -57,7 +57,7 @@ final class Candidates {
         List<Candidate> batch = new ArrayList<>();
         while (batch.isEmpty() && at != null) {
             CommitObject from = at;
-            boolean isNew = search == null && !isIndexOutdated && index.canBeginAt(from);
+            boolean isNew = search == null && !isIndexOutdated && index.isBoundary(from);
             search = isNew ? index.search(from, hashes) : search;
             if (search != null) {
                 proposed(search, from, batch);
@@ -99,7 +99,7 @@ final class Candidates {
 
     /** Adds the next commits one after the other, down to where the index may know more. */
     private void walked(CommitObject from, List<Candidate> batch) {
-        long floor = index.floorBelow(from);
+        long floor = index.boundaryBelow(from);
         if (walk == null || from.sequence() <= walkEnd) {
             // A first walk most likely ends at the index. One that has to go on reads further and further ahead.
             walkEnd = walk == null ? floor : 0;
@@ -115,7 +115,7 @@ final class Candidates {
             } while (commit != null
                     && batch.size() < BATCH
                     && commit.sequence() > walkEnd
-                    && !index.canBeginAt(commit));
+                    && !index.isBoundary(commit));
         } catch (ConfigException e) {
             // The caller gets the commits before the damage first, and may not need more.
             walk = null;

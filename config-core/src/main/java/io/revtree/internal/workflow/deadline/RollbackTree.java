@@ -121,8 +121,8 @@ final class RollbackTree {
         CommitObject first = head.commit();
         IndexReader index = history.reader();
         while (first.sequence() > start) {
-            long floor = index.floorBelow(first);
-            BlobId below = floor >= start ? index.floorWithoutRollbacks(first) : null;
+            long floor = index.boundaryBelow(first);
+            BlobId below = floor >= start ? index.skipIfNoRollbacks(first) : null;
             CommitObject far = below == null ? null : commits.find(below);
             List<CommitObject> line = far != null ? List.of(far, first) : line(first, Math.max(floor, start));
             for (CommitObject commit : line) {
