@@ -9,7 +9,7 @@ import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.check.secrets.SecretValue;
 import io.revtree.internal.check.secrets.SecretValue.State;
 import io.revtree.internal.check.secrets.TreeSecrets;
-import io.revtree.internal.check.secrets.UnquotedSecrets;
+import io.revtree.internal.check.secrets.UnquotedSecretCheck;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
@@ -74,7 +74,12 @@ public final class SecretCheck {
         // Another schema can make any value a secret, also by a new type for an Any.
         replaced = schemaBefore == secrets.schema() ? secrets.changes(was, now) : withUnchanged(was, now);
         if (!sealing.admitsRetiredKeys()) { // nothing stops a commit that takes another one back
-            UnquotedSecrets.refuseNew(secrets, replaced, sealing.sources(), leniency != Leniency.NONE);
+            UnquotedSecretCheck unquoted = new UnquotedSecretCheck(secrets, replaced, sealing.sources());
+            if (leniency == Leniency.NONE) {
+                unquoted.refuseNewOrNewlyMarked();
+            } else {
+                unquoted.refuseNew();
+            }
         }
         Tree sealed = TreeSecrets.withFields(
                 after, sealer.nodesAhead(replaced, this::needsNewKey), (pair, own) -> admitted(idBefore, pair, own));

@@ -19,7 +19,7 @@ public final class ConvertedSecrets {
     private final Sealing sealing;
 
     /** The trees from before such a migration. */
-    private final List<UnquotedSecrets.Source> sources;
+    private final List<SourceTree> sources;
 
     /** The sealed texts of the sources, by the nearest node without a position. */
     private final Map<LazyPath, Map<ByteString, SecretValue>> origins = new HashMap<>(0);
@@ -103,7 +103,7 @@ public final class ConvertedSecrets {
 
     private Map<ByteString, SecretValue> originsAt(LazyPath node) {
         Map<ByteString, SecretValue> found = new HashMap<>();
-        for (UnquotedSecrets.Source source : sources) {
+        for (SourceTree source : sources) {
             TreeSecrets older = Objects.requireNonNull(source.secrets());
             LazyPath place = node.typedBy(source.tree().context().rootType());
             if (place != null) {

@@ -24,7 +24,8 @@ public final class FileSecrets {
      */
     public static Tree admit(TreeSecrets secrets, Tree files, Tree head) {
         Tree trimmed = secrets.replaced(files, secrets.changes(null, files), EditSealer::trimmed);
-        UnquotedSecrets.refuseNew(secrets, head, trimmed);
+        new UnquotedSecretCheck(secrets, secrets.changes(head, trimmed), List.of(new SourceTree(secrets, head)))
+                .refuseNew();
         List<SecretValue> plain = new ArrayList<>(having(SecretValue.State.PLAIN, values(secrets, trimmed), secrets));
         if (plain.stream().anyMatch(SecretValue::isPlainScalar)) {
             // An earlier release can have left numbers plain, and an export has them.

@@ -50,7 +50,7 @@ public final class Sealing {
         final CipherAhead ahead = new CipherAhead(() -> Math.max(byOrigin.size(), revealed.size()), "sealed");
         final Set<ByteString> writtenRetired = new HashSet<>();
         final Set<ByteString> recalled = new HashSet<>();
-        final List<UnquotedSecrets.Source> sources = new ArrayList<>();
+        final List<SourceTree> sources = new ArrayList<>();
     }
 
     /** @param keyring the private keys that the commit may use; null for none */
@@ -237,10 +237,10 @@ public final class Sealing {
 
     /** Notes a hashed tree that the commit takes values from, with the secrets of its schema. */
     public synchronized void noteSource(@Nullable TreeSecrets secrets, Tree tree) {
-        memory().sources.add(new UnquotedSecrets.Source(secrets, tree));
+        memory().sources.add(new SourceTree(secrets, tree));
     }
 
-    public synchronized List<UnquotedSecrets.Source> sources() {
+    public synchronized List<SourceTree> sources() {
         return List.copyOf(memory().sources);
     }
 

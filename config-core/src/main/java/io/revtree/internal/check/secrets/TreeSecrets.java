@@ -84,7 +84,7 @@ public final class TreeSecrets {
         return keyId;
     }
 
-    /** Returns whether numbers and bools in free JSON are sealed. Other schemas have them refused, as {@link UnquotedSecrets}. */
+    /** Returns whether numbers and bools in free JSON are sealed. Other schemas have them refused, as {@link UnquotedSecretCheck}. */
     boolean sealsScalars() {
         return sealsScalars;
     }
@@ -167,7 +167,7 @@ public final class TreeSecrets {
         return values;
     }
 
-    /** Returns the values in the own fields of a node that {@link UnquotedSecrets} is about; none for null. */
+    /** Returns the numbers and bools in the secret Structs and Values among the own fields of a node; none for null. */
     List<SecretValue> unquotedIn(LazyPath place, @Nullable Node node) {
         LazyPath typed = place.typedBy(schema.root());
         return node == null || typed == null
