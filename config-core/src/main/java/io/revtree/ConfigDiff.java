@@ -1,6 +1,6 @@
 package io.revtree;
 
-import io.revtree.internal.check.gate.RuleBook;
+import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.ComparedTrees;
@@ -53,7 +53,7 @@ public final class ConfigDiff {
             Supplier<ComparedTrees> stored,
             Tree types,
             SchemaPair schemas,
-            RuleBook rules,
+            RulesBySchema rules,
             Supplier<Tree> similar) {
 
         EffectiveChange effective(ComparedTrees both) {
@@ -79,7 +79,7 @@ public final class ConfigDiff {
     }
 
     /** Compares two states as they are. */
-    static ConfigDiff of(Tree from, Tree to, SchemaPair schemas, RuleBook rules, Supplier<Tree> similar) {
+    static ConfigDiff of(Tree from, Tree to, SchemaPair schemas, RulesBySchema rules, Supplier<Tree> similar) {
         ComparedTrees both = ComparedTrees.of(from, to);
         return new ConfigDiff(
                 new States(path -> both, () -> both, both.to(), schemas, rules, similar), List.of(), null);
@@ -90,7 +90,7 @@ public final class ConfigDiff {
         Tree before = repository.tree(from);
         Tree after = repository.tree(to);
         SchemaPair schemas = repository.schemas().pair(from.schema(), to.schema());
-        RuleBook rules = repository.checks().rules();
+        RulesBySchema rules = repository.checks().rules();
         Function<ConfigPath, ComparedTrees> converted = ComparedTrees.acrossMigrations(repository, from, to);
         if (converted == null) {
             return of(before, after, schemas, rules, () -> after);

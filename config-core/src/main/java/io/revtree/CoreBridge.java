@@ -12,7 +12,7 @@ import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.bridge.SessionRefs;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.ChangeHash;
-import io.revtree.internal.check.gate.RuleBook;
+import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.call.AgentSettings;
@@ -98,7 +98,7 @@ final class CoreBridge implements Bridge {
 
         @Override
         public @Nullable ConfigDiff diff() {
-            RuleBook rules = parts.repository().checks().rules();
+            RulesBySchema rules = parts.repository().checks().rules();
             if (!rules.schemasOf(commit).inherits()) {
                 return null;
             }

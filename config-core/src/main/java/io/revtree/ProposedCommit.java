@@ -3,7 +3,7 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CheckPatterns;
-import io.revtree.internal.check.gate.RuleBook;
+import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.ArrayList;
@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 public final class ProposedCommit {
 
     private final Candidate candidate;
-    private final RuleBook rules;
+    private final RulesBySchema rules;
     private final Supplier<Tree> stored;
     private final CheckPatterns patterns;
 
-    ProposedCommit(Candidate candidate, RuleBook rules, Supplier<Tree> stored, CheckPatterns patterns) {
+    ProposedCommit(Candidate candidate, RulesBySchema rules, Supplier<Tree> stored, CheckPatterns patterns) {
         this.candidate = candidate;
         this.rules = rules;
         this.stored = stored;

@@ -9,5 +9,5 @@ import java.util.function.Supplier;
 public interface Check {
 
     /** Reports the violations of a commit. */
-    void check(Candidate commit, RuleBook rules, Supplier<Tree> stored, Violations out);
+    void check(Candidate commit, RulesBySchema rules, Supplier<Tree> stored, Violations out);
 }

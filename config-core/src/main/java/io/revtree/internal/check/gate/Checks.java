@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Checks {
 
-    private final RuleBook rules;
+    private final RulesBySchema rules;
     private final List<Check> checks;
     private final Duration limit;
 
@@ -25,13 +25,13 @@ public final class Checks {
     private final ThreadLocal<@Nullable Candidate> checking = new ThreadLocal<>();
 
     /** @param limit how long one check may take */
-    public Checks(RuleBook rules, List<Check> checks, Duration limit) {
+    public Checks(RulesBySchema rules, List<Check> checks, Duration limit) {
         this.rules = rules;
         this.checks = checks;
         this.limit = limit;
     }
 
-    public RuleBook rules() {
+    public RulesBySchema rules() {
         return rules;
     }
 
@@ -54,7 +54,7 @@ public final class Checks {
      */
     public Findings of(Candidate commit, Supplier<Tree> stored, TimeLimit timeLimit) {
         Findings findings = new Findings();
-        rules.check(commit, stored, findings);
+        new RuleCheck(rules, commit, stored).reportTo(findings);
         commit.found().forEach(findings::add);
         if (isEmpty() || !commit.moves()) {
             return findings;

@@ -5,7 +5,7 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.UnexpectedChangeException;
 import io.revtree.internal.check.hooks.TimeLimit;
-import io.revtree.internal.check.secrets.SecretBook;
+import io.revtree.internal.check.secrets.SecretsBySchema;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public final class Gate {
 
     private final Checks checks;
-    private final SecretBook secrets;
+    private final SecretsBySchema secrets;
     private final TimeLimit timeLimit;
     private final String storeId;
     private final Function<BlobId, TreeContext> linked;
@@ -33,7 +33,7 @@ public final class Gate {
      */
     public Gate(
             Checks checks,
-            SecretBook secrets,
+            SecretsBySchema secrets,
             TimeLimit timeLimit,
             String storeId,
             Function<BlobId, TreeContext> linked,
@@ -105,7 +105,7 @@ public final class Gate {
         Tree before = compared == commit.after() ? after : compared.in(types, stored.get());
         TreeSecrets sealed = secrets.of(commit.schemaAfter());
         Tree blanked = sealed == null ? after : commit.info().sealing().blanked(sealed, before, after);
-        RuleBook rules = checks.rules();
+        RulesBySchema rules = checks.rules();
         return ChangeHash.of(
                 storeId, commit, rules.effective(rules.schemasOf(commit).converted(), before, blanked, stored.get()));
     }

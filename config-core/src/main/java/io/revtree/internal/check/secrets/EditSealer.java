@@ -70,7 +70,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
             LazyPath place = LazyPath.of(root, path);
             byte[] own = secrets.replaced(place, given, EditSealer::trimmed);
             prepare(place, stored, own, value -> false, tasks);
-            return secrets.replaced(place, own, SecretBook::hidden);
+            return secrets.replaced(place, own, SecretsBySchema::hidden);
         };
     }
 

@@ -9,14 +9,14 @@ import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.check.gate.Checks;
 import io.revtree.internal.check.gate.Gate;
-import io.revtree.internal.check.gate.RuleBook;
+import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.check.hooks.TimeLimit;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.check.secrets.EditSealer;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.Sealing;
-import io.revtree.internal.check.secrets.SecretBook;
 import io.revtree.internal.check.secrets.SecretMerge;
+import io.revtree.internal.check.secrets.SecretsBySchema;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
@@ -70,7 +70,7 @@ public final class Repository {
     private final Conversions conversions;
     private final RefLifecycle refs;
     private final Checks checks;
-    private final SecretBook secrets;
+    private final SecretsBySchema secrets;
     private final StoreMeta meta;
     private final byte @Nullable [] openedHead;
     private volatile int formatVersion;
@@ -110,8 +110,8 @@ public final class Repository {
         this.commits = new Commits(store, reader, cutsRef);
         this.conversions = new Conversions(schemas, commits);
         this.refs = new RefLifecycle(store, commits, cutsRef, settings.branch(), this::now);
-        this.checks = settings.allChecks(new RuleBook(schemas::read, contexts::forRules));
-        this.secrets = new SecretBook(schemas::read, contexts::forRules, checks.rules());
+        this.checks = settings.allChecks(new RulesBySchema(schemas::read, contexts::forRules));
+        this.secrets = new SecretsBySchema(schemas::read, contexts::forRules, checks.rules());
         this.meta = meta;
         this.formatVersion = meta.formatVersion();
         this.openedHead = openedHead;
@@ -440,7 +440,7 @@ public final class Repository {
     }
 
     /** Returns the secrets of the schemas that commits link. */
-    public SecretBook secrets() {
+    public SecretsBySchema secrets() {
         return secrets;
     }
 

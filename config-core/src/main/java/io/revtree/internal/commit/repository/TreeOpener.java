@@ -8,10 +8,10 @@ import io.revtree.TransactionId;
 import io.revtree.TreeExistsException;
 import io.revtree.internal.check.gate.Candidate;
 import io.revtree.internal.check.gate.CommitInfo;
-import io.revtree.internal.check.gate.RuleBook;
+import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.check.gate.SecretCheck;
 import io.revtree.internal.check.hooks.TimeLimit;
-import io.revtree.internal.check.secrets.SecretBook;
+import io.revtree.internal.check.secrets.SecretsBySchema;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.PruneRetry;
@@ -225,16 +225,16 @@ public final class TreeOpener {
             TreeSchema schema, BlobId schemaId, Message initial, TransactionId transaction, ObjectBatch batch) {
         ChunkRules rules = settings.rules();
         TreeContext context = new TreeContext(schema.root(), reader, rules);
-        RuleBook ruleBook = new RuleBook(id -> schema, id -> context);
+        RulesBySchema treeRules = new RulesBySchema(id -> schema, id -> context);
         CommitInfo info = new CommitInfo(transaction, settings.author(), settings.message());
         Tree given = Tree.of(context, initial).hash();
         Tree empty = given.emptied();
-        TreeSecrets secrets = new SecretBook(id -> schema, id -> context, ruleBook).of(schemaId);
+        TreeSecrets secrets = new SecretsBySchema(id -> schema, id -> context, treeRules).of(schemaId);
         SecretCheck.Result sealed = secrets == null
                 ? new SecretCheck.Result(given, List.of())
                 : new SecretCheck(secrets, info.sealing(), info.leniency()).of(schemaId, schema, empty, given, empty);
         Tree tree = sealed.tree();
-        settings.allChecks(ruleBook)
+        settings.allChecks(treeRules)
                 .of(
                         new Candidate(
                                 settings.branch(),

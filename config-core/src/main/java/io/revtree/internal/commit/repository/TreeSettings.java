@@ -4,7 +4,7 @@ import io.revtree.Keyring;
 import io.revtree.MergePolicy;
 import io.revtree.internal.check.gate.Check;
 import io.revtree.internal.check.gate.Checks;
-import io.revtree.internal.check.gate.RuleBook;
+import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.tree.prolly.ChunkRules;
 import java.time.Clock;
@@ -78,7 +78,7 @@ public record TreeSettings(
     }
 
     /** Returns a new list of all checks at the gate, in their order, for the first commit of a tree and for all later ones. */
-    Checks allChecks(RuleBook treeRules) {
+    Checks allChecks(RulesBySchema treeRules) {
         return new Checks(treeRules, checks, hookTimeout);
     }
 

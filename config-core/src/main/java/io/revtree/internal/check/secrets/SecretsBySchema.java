@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The secrets of the schemas that the commits of an open tree link. Thread-safe. */
-public final class SecretBook {
+public final class SecretsBySchema {
 
     private static final int SCHEMAS_MAX = 16;
     private static final ByteString HIDDEN = ByteString.copyFromUtf8(SealedText.PREFIX + "…");
@@ -33,7 +33,7 @@ public final class SecretBook {
     private final Map<BlobId, TreeSecrets> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
 
     /** @param contexts returns types that have all of a schema that commits link, under its names */
-    public SecretBook(
+    public SecretsBySchema(
             Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts, TreeSecrets.Rules rules) {
         this.schemas = schemas;
         this.contexts = contexts;
@@ -88,8 +88,8 @@ public final class SecretBook {
         List<NodePair> changes = secrets.changes(before, after);
         return comparison.apply(
                 secrets.replaced(
-                        before, changes.stream().map(NodePair::reversed).toList(), SecretBook::hidden),
-                secrets.replaced(after, changes, SecretBook::hidden));
+                        before, changes.stream().map(NodePair::reversed).toList(), SecretsBySchema::hidden),
+                secrets.replaced(after, changes, SecretsBySchema::hidden));
     }
 
     /** Returns the own fields of a node for a conflict, hidden in the same way; null if the node does not exist. */
@@ -100,7 +100,7 @@ public final class SecretBook {
             return node == null ? null : node.message();
         }
         LazyPath place = LazyPath.of(tree.context().rootType(), path);
-        return node.type().parse(secrets.replaced(place, node.own(), SecretBook::hidden));
+        return node.type().parse(secrets.replaced(place, node.own(), SecretsBySchema::hidden));
     }
 
     static ByteString hidden(SecretValue value) {

@@ -17,14 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the schemas that the commits of an open tree link, as the first check at the gate. They are Revtree's
- * own code, so the time limit of a program's checks does not apply. Thread-safe.
+ * The compiled {@link TreeRules} of an open tree, by the id of their schema. Compiling is costly, so those of the last few schemas are
+ * cached. Inheritance finds its layers by references, which are rules, so effective values come from here too. Thread-safe.
  */
-public final class RuleBook implements TreeSecrets.Rules {
+public final class RulesBySchema implements TreeSecrets.Rules {
 
     private static final int SCHEMAS_MAX = 16;
 
@@ -32,31 +31,37 @@ public final class RuleBook implements TreeSecrets.Rules {
     private final Function<BlobId, TreeContext> contexts;
     private final Map<BlobId, TreeRules> recent = new LinkedHashMap<>(SCHEMAS_MAX, 0.75f, true);
 
-    /** @param contexts returns types that have all of a schema that commits link, under its names */
-    public RuleBook(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts) {
+    /**
+     * Creates an empty cache.
+     *
+     * @param schemas reads a schema by its id
+     * @param contexts returns the types for a schema: they have all its fields, under its names
+     */
+    public RulesBySchema(Function<BlobId, TreeSchema> schemas, Function<BlobId, TreeContext> contexts) {
         this.schemas = schemas;
         this.contexts = contexts;
     }
 
-    /** Returns whether a schema has rules, without compiling them. Inheritance has some of its own. */
+    /** Returns whether a schema has rules, without compiling them. A schema with inheritance always has some. */
     public boolean hasRules(BlobId schema) {
         TreeSchema known = schemas.apply(schema);
         return known.hasRules() || known.inherits();
     }
 
-    /** Returns the schemas of a commit. The first commit counts as keeping its schema. */
+    /** Returns the schemas before and after a commit. The first commit counts as keeping its schema. */
     public SchemaPair schemasOf(Candidate commit) {
         return new SchemaPair(
                 schemas, Objects.requireNonNullElse(commit.schemaBefore(), commit.schemaAfter()), commit.schemaAfter());
     }
 
     /** Returns the rules of a schema; null if it has none. */
-    private @Nullable TreeRules of(BlobId id) {
+    @Nullable
+    TreeRules of(BlobId id) {
         TreeSchema schema = schemas.apply(id);
-        return schema.hasRules() || schema.inherits() ? rules(id, schema, contexts.apply(id)) : null;
+        return schema.hasRules() || schema.inherits() ? cached(id, schema, contexts.apply(id)) : null;
     }
 
-    private synchronized TreeRules rules(BlobId id, TreeSchema schema, TreeContext context) {
+    private synchronized TreeRules cached(BlobId id, TreeSchema schema, TreeContext context) {
         TreeRules rules = recent.compute(
                 id,
                 (same, known) -> known != null && known.context() == context ? known : new TreeRules(schema, context));
@@ -73,7 +78,7 @@ public final class RuleBook implements TreeSecrets.Rules {
     }
 
     /**
-     * Returns a tree as the rules of a schema see it.
+     * Returns a tree together with the rules of a schema, for questions about its references and violations.
      *
      * @param stored a similar tree that is in the store
      * @param line see {@link TypedTree#line}
@@ -100,53 +105,5 @@ public final class RuleBook implements TreeSecrets.Rules {
                 after,
                 effective(both.before(), before, stored, EffectiveTree.Passing.UNCHANGED),
                 effective(both.after(), after, stored, EffectiveTree.Passing.UNCHANGED));
-    }
-
-    /**
-     * Reports the violations that a commit adds, by the rules of the schema that it links.
-     *
-     * @param stored returns a tree that is in the store, and similar to those of the commit
-     * @throws io.revtree.InvalidSchemaException if a rule cannot be enforced
-     * @throws io.revtree.SchemaMismatchException if the program lacks the module for rules
-     */
-    void check(Candidate commit, Supplier<Tree> stored, Findings out) {
-        TreeRules rules = commit.moves() ? of(commit.schemaAfter()) : null;
-        if (rules == null) {
-            return;
-        }
-        rules.checkEnforceable();
-        CommitInfo.Leniency leniency = commit.info().leniency();
-        if (leniency == CommitInfo.Leniency.IGNORE_RULES) {
-            return;
-        }
-        BlobId schemaBefore = commit.schemaBefore();
-        TypedTree after = new TypedTree(commit.after().in(rules.context(), stored.get()), commit.branch());
-        if (schemaBefore == null) {
-            // A tree may begin empty, also if its root has required fields.
-            if (!commit.after().id().equals(commit.before().id())) {
-                rules.checkAll(after, out::addLazily);
-            }
-            return;
-        }
-        TreeRules earlier = schemaBefore.equals(commit.schemaAfter()) ? rules : of(schemaBefore);
-        if (leniency == CommitInfo.Leniency.KEEP_VIOLATIONS
-                || (earlier != null && commit.unconverted() == null && rules.areSameAs(earlier))) {
-            rules.checkChange(commit.before().in(rules.context(), stored.get()), after, out::addLazily);
-            return;
-        }
-        if (earlier == null) {
-            rules.checkAll(after, out::addLazily);
-        } else {
-            rules.checkAllBeyond(
-                    earlier,
-                    () -> new TypedTree(
-                            Objects.requireNonNullElse(commit.unconverted(), commit.before())
-                                    .in(earlier.context(), stored.get()),
-                            commit.branch()),
-                    after,
-                    out::addLazily);
-        }
-        out.suggest("this commit " + (commit.unconverted() == null ? "changes the rules" : "converts values")
-                + "; mend the data first, or accept the violations that it already has" + " with --keep-violations");
     }
 }
