@@ -6,7 +6,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.internal.proto.evolution.CombinedSchemas;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaChanges;
+import io.revtree.internal.proto.evolution.SchemaCompatibility;
 import io.revtree.internal.proto.evolution.SecretComparison;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.Declarations;
@@ -342,7 +343,7 @@ public final class Schema {
      * @return the lines; empty if nothing changes
      */
     public List<String> changesTo(Schema newer) {
-        return SchemaEvolution.changes(tree, CombinedSchemas.upgraded(tree, newer.tree)).stream()
+        return SchemaChanges.between(tree, CombinedSchemas.upgraded(tree, newer.tree)).stream()
                 .map(SchemaChange::toString)
                 .toList();
     }
@@ -368,7 +369,7 @@ public final class Schema {
      *     or lacks something, with a list of all
      */
     public void checkReplaces(Schema older) {
-        SchemaEvolution.checkReplaces(tree, older.tree);
+        SchemaCompatibility.checkReplaces(tree, older.tree);
     }
 
     /**

@@ -9,7 +9,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.proto.evolution.CombinedSchemas;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaCompatibility;
 import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -90,11 +90,11 @@ class ReshapedTypesTest {
     void onlyAnUpgradeMakesAFieldWithARuleOptional() {
         TreeSchema optional = program(message("Root", "limits:Limits"), message("Limits", "cpu?"));
 
-        assertThat(SchemaEvolution.replaces(optional, STORED)).isFalse();
+        assertThat(SchemaCompatibility.replaces(optional, STORED)).isFalse();
         assertThatThrownBy(() -> CombinedSchemas.withOptionsOf(optional, STORED))
                 .hasMessageContainingAll("t.Limits.cpu", "optional");
         assertThat(CombinedSchemas.upgraded(STORED, optional).uniqueFields()).containsExactly("t.Limits.cpu");
-        assertThat(SchemaEvolution.haveSameRules(CombinedSchemas.upgraded(STORED, optional), STORED))
+        assertThat(SchemaCompatibility.haveSameRules(CombinedSchemas.upgraded(STORED, optional), STORED))
                 .isFalse();
     }
 
@@ -104,13 +104,13 @@ class ReshapedTypesTest {
         TreeSchema reaching = program(message("Root", "limits:Limits", "more:Limits"), LIMITS);
         TreeSchema wrapping = program(message("Root", "limits:Limits"), LIMITS, message("Box", "limits:Limits"));
 
-        assertThat(SchemaEvolution.haveSameRules(CombinedSchemas.withOptionsOf(plain, STORED), STORED))
+        assertThat(SchemaCompatibility.haveSameRules(CombinedSchemas.withOptionsOf(plain, STORED), STORED))
                 .isTrue();
         for (TreeSchema other : List.of(
                 plain,
                 CombinedSchemas.withOptionsOf(reaching, STORED),
                 CombinedSchemas.withOptionsOf(wrapping, STORED))) {
-            assertThat(SchemaEvolution.haveSameRules(other, STORED)).isFalse();
+            assertThat(SchemaCompatibility.haveSameRules(other, STORED)).isFalse();
         }
     }
 

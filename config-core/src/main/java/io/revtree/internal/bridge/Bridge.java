@@ -22,7 +22,6 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.PatternBinding;
 import io.revtree.internal.commit.repository.UserName;
 import io.revtree.internal.proto.evolution.SchemaChanges;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
 import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.rewrite.Steps;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -93,7 +92,7 @@ public interface Bridge {
 
     /** Returns the changes between two stored schemas. */
     static List<SchemaChange> changes(Schema older, Schema newer) {
-        return SchemaEvolution.changes(CORE.compiled(older), CORE.compiled(newer));
+        return SchemaChanges.between(CORE.compiled(older), CORE.compiled(newer));
     }
 
     /** Returns whether a migration has freed a number of a stored message. */

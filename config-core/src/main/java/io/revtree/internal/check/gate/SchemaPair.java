@@ -1,7 +1,7 @@
 package io.revtree.internal.check.gate;
 
 import io.revtree.SchemaChange;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaChanges;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.Moves;
@@ -27,7 +27,7 @@ public record SchemaPair(Function<BlobId, TreeSchema> schemas, BlobId before, Bl
         if (before.equals(after)) {
             return List.of();
         }
-        List<SchemaChange> changes = SchemaEvolution.changes(schemas.apply(before), schemas.apply(after));
+        List<SchemaChange> changes = SchemaChanges.between(schemas.apply(before), schemas.apply(after));
         return changes.isEmpty()
                 ? List.of(new SchemaChange("~ schema: changed in declarations that no stored value depends on", false))
                 : changes.stream()

@@ -2,7 +2,7 @@ package io.revtree.internal.check.rules;
 
 import io.revtree.InvalidSchemaException;
 import io.revtree.Violation;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaCompatibility;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.inherit.EffectiveChange;
@@ -85,7 +85,7 @@ public final class TreeRules {
     /** Returns whether the rules are those of an earlier schema, so that unchanged nodes need no check. */
     public boolean areSameAs(TreeRules earlier) {
         return earlier == this
-                || (SchemaEvolution.haveSameRules(schema, earlier.schema)
+                || (SchemaCompatibility.haveSameRules(schema, earlier.schema)
                         && schema.inheritance().isSameAs(earlier.schema.inheritance()));
     }
 

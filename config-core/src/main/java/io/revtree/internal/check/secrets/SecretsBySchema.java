@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.SealedText;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaCompatibility;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.node.Node;
@@ -68,7 +68,7 @@ public final class SecretsBySchema {
         TreeSchema was = schemas.apply(earlier);
         TreeSchema now = schemas.apply(later);
         return now.secretFields().containsAll(was.secretFields())
-                && (!now.hasRules() || SchemaEvolution.haveSameRules(now, was));
+                && (!now.hasRules() || SchemaCompatibility.haveSameRules(now, was));
     }
 
     /**

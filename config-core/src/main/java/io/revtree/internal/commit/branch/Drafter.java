@@ -26,7 +26,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.LackedFields;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaCompatibility;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.node.TreeContext;
@@ -260,7 +260,8 @@ final class Drafter {
         TreeSchema schema = repository.schemas().read(next.schema());
         BlobId older = base.commit().schema();
         if (!older.equals(next.schema())
-                && SchemaEvolution.joinsFields(schema, repository.schemas().read(older))) {
+                && SchemaCompatibility.joinsFieldsInOneof(
+                        schema, repository.schemas().read(older))) {
             OneofCheck.checkAll(next.tree()
                     .in(repository.storedContext(next.schema()), landed.get().tree()));
         }

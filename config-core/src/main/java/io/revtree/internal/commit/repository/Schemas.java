@@ -11,7 +11,8 @@ import io.revtree.internal.check.gate.SchemaPair;
 import io.revtree.internal.proto.evolution.CombinedSchemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.LackedFields;
-import io.revtree.internal.proto.evolution.SchemaEvolution;
+import io.revtree.internal.proto.evolution.SchemaChanges;
+import io.revtree.internal.proto.evolution.SchemaCompatibility;
 import io.revtree.internal.proto.evolution.SchemaMigration;
 import io.revtree.internal.proto.evolution.SchemaUnion;
 import io.revtree.internal.proto.evolution.SecretComparison;
@@ -112,7 +113,7 @@ public final class Schemas {
     public BlobId next(BlobId head) {
         BlobId linked = readable(head);
         if (!linked.equals(head) && !withSameNumbers.contains(head)) {
-            SchemaEvolution.checkKeepsNumbers(read(linked), read(head));
+            SchemaCompatibility.checkKeepsNumbers(read(linked), read(head));
             withSameNumbers.add(head);
         }
         return linked;
@@ -166,7 +167,7 @@ public final class Schemas {
 
     /** Returns whether the program puts fields of a schema into one oneof. */
     public boolean joinsFieldsOf(BlobId linked) {
-        return compared(joined, linked, false, theirs -> SchemaEvolution.joinsFields(program, theirs));
+        return compared(joined, linked, false, theirs -> SchemaCompatibility.joinsFieldsInOneof(program, theirs));
     }
 
     private LackedFields lacked(
@@ -230,7 +231,7 @@ public final class Schemas {
                     "the program's schema contradicts that of the tree: " + String.join("; ", differences));
         }
         SecretComparison.checkExtensions(own, theirs);
-        if (!SchemaEvolution.replaces(own, theirs)) {
+        if (!SchemaCompatibility.replaces(own, theirs)) {
             TreeSchema known = withAnyTypesOf(theirs, own);
             TreeSchema sealable = withSecretHoldersOf(known, own, theirs.hasSecrets());
             TreeSchema kept = isOwn ? SchemaUnion.of(sealable, own) : sealable;
@@ -283,7 +284,7 @@ public final class Schemas {
             return head;
         }
         TreeSchema theirs = read(head);
-        SchemaEvolution.checkReplaces(newer, theirs);
+        SchemaCompatibility.checkReplaces(newer, theirs);
         return idOf(CombinedSchemas.upgraded(theirs, newer), program, stored.id());
     }
 
@@ -382,10 +383,10 @@ public final class Schemas {
     private BlobId mergedAlike(List<BlobId> bases, BlobId ours, BlobId theirs) {
         BlobId merged = combine(bases, ours, theirs);
         if (!merged.equals(ours)) {
-            SchemaEvolution.checkKeepsNumbers(read(merged), read(ours), read(bases.get(0)), read(theirs));
+            SchemaCompatibility.checkKeepsNumbers(read(merged), read(ours), read(bases.get(0)), read(theirs));
         }
         if (!merged.equals(theirs)) {
-            SchemaEvolution.checkKeepsNumbers(read(merged), read(theirs), read(bases.get(0)), read(ours));
+            SchemaCompatibility.checkKeepsNumbers(read(merged), read(theirs), read(bases.get(0)), read(ours));
         }
         return merged;
     }
@@ -410,11 +411,11 @@ public final class Schemas {
             BlobId base = bases.get(0);
             UnaryOperator<TreeSchema> withOptions = types ->
                     withMergedOptions(types, bases.stream().map(this::read).toList(), read(ours), read(theirs));
-            String mineMisses = canBeMine ? SchemaEvolution.misses(mine, read(theirs), read(base)) : null;
-            String theirsMisses = canBeTheirs ? SchemaEvolution.misses(their, read(ours), read(base)) : null;
+            String mineMisses = canBeMine ? SchemaChanges.lostInMerge(mine, read(theirs), read(base)) : null;
+            String theirsMisses = canBeTheirs ? SchemaChanges.lostInMerge(their, read(ours), read(base)) : null;
             boolean hasNewerRules = their.hasRules() && ours.equals(base);
             if ("".equals(theirsMisses)
-                    && (SchemaEvolution.replaces(their, mine) || hasNewerRules || !"".equals(mineMisses))) {
+                    && (SchemaCompatibility.replaces(their, mine) || hasNewerRules || !"".equals(mineMisses))) {
                 return idOf(withOptions.apply(withAnyTypesOf(their, mine)), their, other);
             }
             if ("".equals(mineMisses)) {

@@ -14,6 +14,7 @@ import io.revtree.MergePolicy;
 import io.revtree.SchemaChange;
 import io.revtree.internal.proto.descriptor.Annotations;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
+import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.descriptor.SchemaWalk;
 import io.revtree.internal.proto.option.OptionChanges;
 import io.revtree.internal.proto.schema.TreeSchema;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,13 +62,9 @@ public final class SchemaChanges extends SchemaWalk {
         lines.add(new SchemaChange(line, false));
     }
 
-    /**
-     * Returns a line for each change: {@code +} for an addition, {@code -} for a removal and {@code ~} for the rest.
-     *
-     * @param ownerOptions the lines for the owner's options, which come first
-     */
-    static List<SchemaChange> between(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
-        return compared(older, newer, ownerOptions).lines;
+    /** Returns a line for each change: {@code +} for an addition, {@code -} for a removal and {@code ~} for the rest. */
+    public static List<SchemaChange> between(TreeSchema older, TreeSchema newer) {
+        return compared(older, newer, MetadataChanges.between(older, newer)).lines;
     }
 
     /** Returns the new and the old name of each renamed field and enum value, for people. */
@@ -86,9 +84,9 @@ public final class SchemaChanges extends SchemaWalk {
         return !changes.renamings.isEmpty();
     }
 
-    private static SchemaChanges compared(TreeSchema older, TreeSchema newer, List<SchemaChange> ownerOptions) {
+    private static SchemaChanges compared(TreeSchema older, TreeSchema newer, List<SchemaChange> firstLines) {
         SchemaChanges changes = new SchemaChanges(older, newer);
-        changes.lines.addAll(ownerOptions);
+        changes.lines.addAll(firstLines);
         changes.walk(newer.root().descriptor(), older.root().descriptor());
         Map<String, Descriptor> types = newer.types.byName();
         older.types.byName().forEach((name, type) -> {
@@ -104,21 +102,22 @@ public final class SchemaChanges extends SchemaWalk {
     }
 
     /**
-     * Returns the changes from a base to one side that another side has not made too. Added fields count by name and
-     * number. Files and types for an Any do not count, since a merge keeps those of both sides. Nor do the
-     * owner's options, which it takes one by one.
+     * Returns the first changes that a merge would lose if it kept the schema of only one side, as a text; empty for none.
      *
-     * @param options returns the lines for those of the owner's options that count nevertheless, by the side
+     * <p>Added fields count by name and number. Files and types for an Any do not count, since a merge keeps those of both sides. Nor do
+     * the owner's options, which it takes one by one, except for value rules that none of the three schemas enforces.
      */
-    static List<String> missed(
-            TreeSchema base, TreeSchema side, TreeSchema other, Function<TreeSchema, List<SchemaChange>> options) {
-        Set<String> made = between(base, other, options.apply(other)).stream()
-                .map(change -> essence(change.text()))
-                .collect(Collectors.toSet());
-        return between(base, side, options.apply(side)).stream()
-                .map(SchemaChange::text)
+    public static String lostInMerge(TreeSchema kept, TreeSchema dropped, TreeSchema base) {
+        boolean mergesRules = kept.hasRules() || dropped.hasRules() || base.hasRules();
+        Function<TreeSchema, Stream<String>> changesOf = side -> {
+            List<SchemaChange> rules = mergesRules ? List.of() : MetadataChanges.ofUnenforcedRules(base, side);
+            return compared(base, side, rules).lines.stream().map(SchemaChange::text);
+        };
+        Set<String> made = changesOf.apply(kept).map(SchemaChanges::essence).collect(Collectors.toSet());
+        return SchemaProblems.firstOf(changesOf
+                .apply(dropped)
                 .filter(line -> !line.matches("(?s)(. file|[+-] message) .*") && !made.contains(essence(line)))
-                .toList();
+                .toList());
     }
 
     private static String essence(String line) {

@@ -97,7 +97,7 @@ public record SchemaMigration(
                     .withMigrations(older.migrations()
                             .with(steps, concat(older.migrations().freed(), steps.removed())));
         }
-        SchemaEvolution.checkFollows(given, rest, () -> "");
+        SchemaCompatibility.checkReplaces(given, rest, () -> "");
         TreeSchema result = CombinedSchemas.upgraded(rest, given);
         refuseResealing(rest, result);
         plan.checkSecrets(result);
