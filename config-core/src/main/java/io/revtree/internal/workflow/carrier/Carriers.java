@@ -53,7 +53,7 @@ public final class Carriers {
         this.timeline = timeline;
         this.head = timeline.head();
         this.loads = loads;
-        records.board().head = head.commit().sequence();
+        records.rolloutState().head = head.commit().sequence();
         this.planner =
                 records.planner(new Batch.Start(RecordIds.bytes(head.commit().id()), now), passed -> {
                     rollbacks.notePass(passed);
@@ -85,7 +85,7 @@ public final class Carriers {
             edited = records.takeEdited();
             forEachUnit(head.readingAhead(List.copyOf(edited), records), unit -> describe(unit, false));
             planner.settle();
-            edited.addAll(records.storedBoard().takeMoved());
+            edited.addAll(records.storedRolloutState().takeRestaged());
             forEachUnit(edited.stream(), this::grant);
         } while (!edited.isEmpty());
     }
@@ -107,9 +107,9 @@ public final class Carriers {
     public void describeAll(boolean expectsAnew) {
         plan().setIsDescribed(true);
         WaveField unused = loads.field();
-        records.board().isChosen = false;
+        records.rolloutState().isChoiceCurrent = false;
         List<String> paths = Stream.concat(
-                        records.pending().map(TargetState::path), records.board().carriers.keySet().stream())
+                        records.pending().map(TargetState::path), records.rolloutState().carriers.keySet().stream())
                 .distinct()
                 .toList();
         forEachUnit(head.readingAhead(paths, records), unit -> {
@@ -133,7 +133,7 @@ public final class Carriers {
         if (example != null) {
             plan().clearLacksExample();
             if (!Records.appliedReads(example).isEmpty()) {
-                List<Carrier> freed = records.board().carriers.values().stream()
+                List<Carrier> freed = records.rolloutState().carriers.values().stream()
                         .filter(Carrier::isFree)
                         .toList();
                 describeAll(true);
@@ -280,11 +280,11 @@ public final class Carriers {
 
     /** Carries the roll-outs across a change of the schema. */
     public void reseal(Resealer resealer, Cursor earlier) {
-        List.copyOf(records.board().carriers.values())
+        List.copyOf(records.rolloutState().carriers.values())
                 .forEach(carrier -> planner.wants(carrier.path(), loads.resealed(carrier, resealer, earlier), false));
         follow();
         describeAll(false);
-        if (!records.board().batches.isEmpty() && resealer.marksSecrets(RecordIds.id(earlier.getSchema()))) {
+        if (!records.rolloutState().batches.isEmpty() && resealer.marksSecrets(RecordIds.id(earlier.getSchema()))) {
             planner.forgetTexts(Resealer.REMOVED_TEXT);
         }
     }

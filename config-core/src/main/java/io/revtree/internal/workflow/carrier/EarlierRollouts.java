@@ -36,16 +36,16 @@ record EarlierRollouts(Records records, Carriers carriers, Loads loads) {
                 .forEach(rollout -> members.getOrDefault(rollout.getNumber(), List.of())
                         .forEach(member -> noteTrial(rollout, member)));
         carriers.describeAll(false);
-        records.board().lastBatch = 0;
+        records.rolloutState().lastBatch = 0;
         staging.getRolloutsList()
                 .forEach(rollout -> takeOver(rollout, members.getOrDefault(rollout.getNumber(), List.of())));
-        records.board().lastBatch = Math.max(records.board().lastBatch, staging.getCount());
+        records.rolloutState().lastBatch = Math.max(records.rolloutState().lastBatch, staging.getCount());
         exempt.forEach(carriers.planner()::free);
         records.header()
                 .clearRaised()
                 .addAllRaised(Stream.concat(
                                 Stream.of(records.header().getPause().name()),
-                                records.board().halts.keySet().stream().map(number -> "halt " + number))
+                                records.rolloutState().halts.keySet().stream().map(number -> "halt " + number))
                         .toList());
     }
 

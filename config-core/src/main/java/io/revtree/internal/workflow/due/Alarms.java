@@ -89,8 +89,8 @@ public final class Alarms {
                     () -> Alarm.newBuilder()
                             .setReason("no wave opens, because the field of --wave-by cannot order the targets"));
         }
-        if (records.storedBoard().hasEditedHalts()) {
-            records.board().halts.values().forEach(halt -> note("halt " + halt.number(), () -> alarm(halt)));
+        if (records.storedRolloutState().hasEditedHalts()) {
+            records.rolloutState().halts.values().forEach(halt -> note("halt " + halt.number(), () -> alarm(halt)));
         } else if (records.hasWaves()) {
             header.getRaisedList().stream()
                     .filter(condition -> condition.matches("(halt|stop|rollback).*"))
@@ -99,7 +99,7 @@ public final class Alarms {
     }
 
     private Alarm.Builder alarm(Halt halt) {
-        Batch batch = Objects.requireNonNull(records.board().batches.get(Collections.max(halt.batches())));
+        Batch batch = Objects.requireNonNull(records.rolloutState().batches.get(Collections.max(halt.batches())));
         Set<String> causes = halt.isStop() ? Set.of() : halt.targets();
         return Alarm.newBuilder()
                 .setReason("roll-out " + batch.number() + ", wave "

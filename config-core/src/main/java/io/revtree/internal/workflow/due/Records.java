@@ -9,13 +9,13 @@ import io.revtree.internal.proto.schema.SchemaBody;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.plan.Batch;
-import io.revtree.internal.workflow.plan.Board;
 import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.plan.Planner;
+import io.revtree.internal.workflow.plan.RolloutState;
 import io.revtree.internal.workflow.plan.WaveRules;
 import io.revtree.internal.workflow.plan.WaveSizes;
 import io.revtree.internal.workflow.rollout.Sightings;
-import io.revtree.internal.workflow.rollout.StoredBoard;
+import io.revtree.internal.workflow.rollout.StoredRolloutState;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.DeviceClaims;
@@ -58,7 +58,7 @@ public final class Records {
     private final SideTable<Receipt> receipts;
     private final Sightings sightings;
     private final DeviceClaims claims;
-    private final StoredBoard board;
+    private final StoredRolloutState rolloutState;
 
     /** The targets whose carriers may be out of date. */
     private Set<String> edited = new LinkedHashSet<>();
@@ -77,7 +77,7 @@ public final class Records {
         this.receipts = new SideTable<>(tree, Header.RECEIPTS_FIELD_NUMBER, Receipt.class);
         this.sightings = new Sightings(tree, this::noteEdited);
         this.claims = new DeviceClaims(tree);
-        this.board = new StoredBoard(tree, header, pending);
+        this.rolloutState = new StoredRolloutState(tree, header, pending);
     }
 
     public Header.Builder header() {
@@ -142,7 +142,7 @@ public final class Records {
     /** Returns whether there is an edit. A move of the cursor alone is none, because the next comparison repeats it. */
     public boolean isEdited() {
         if (hasPlan()) {
-            board.writeTo(header);
+            rolloutState.writeTo(header);
         }
         Header.Builder other = header.clone();
         if (!savesCursor
@@ -152,7 +152,7 @@ public final class Records {
         }
         return tables().stream().anyMatch(SideTable::isEdited)
                 || pending.isEdited()
-                || board.isEdited()
+                || rolloutState.isEdited()
                 || !other.build().equals(stored);
     }
 
@@ -163,7 +163,7 @@ public final class Records {
         }
         Header next = header.build();
         Node root = next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray());
-        Tree written = board.writeTo(pending.writeTo(tree.withRoot(root)));
+        Tree written = rolloutState.writeTo(pending.writeTo(tree.withRoot(root)));
         for (SideTable<?> table : tables()) {
             written = table.writeTo(written);
         }
@@ -435,16 +435,16 @@ public final class Records {
         return header.getStagingOrBuilder().getPolicy();
     }
 
-    public StoredBoard storedBoard() {
-        return board;
+    public StoredRolloutState storedRolloutState() {
+        return rolloutState;
     }
 
-    public Board board() {
-        return board.board();
+    public RolloutState rolloutState() {
+        return rolloutState.rolloutState();
     }
 
     public @Nullable Carrier carrier(String path) {
-        return board().carriers.get(path);
+        return rolloutState().carriers.get(path);
     }
 
     public SideTable<Receipt> receipts() {
@@ -465,7 +465,7 @@ public final class Records {
     }
 
     public Planner planner(Batch.Start start, Consumer<Carrier> onPass) {
-        return new Planner(board(), rules(), start, onPass);
+        return new Planner(rolloutState(), rules(), start, onPass);
     }
 
     public WaveClock clock(long now) {
@@ -483,7 +483,7 @@ public final class Records {
             return false;
         }
         return row.permit() == CallPermit.HELD
-                || (row.permit() == CallPermit.SCARCE && board().seats <= 0)
+                || (row.permit() == CallPermit.SCARCE && rolloutState().seats <= 0)
                 || clock.windowOpens() != null;
     }
 
@@ -504,10 +504,10 @@ public final class Records {
                 beginPlan();
             }
             header.getStagingBuilder().setPolicy(policy);
-            board().isChosen = false;
+            rolloutState().isChoiceCurrent = false;
         } else if (policy == null && hasWaves()) {
             header.clearStaging().clearStagedRollbacks();
-            board.clear();
+            rolloutState.clear();
             members.clear();
             receipts.clear();
             readers.forgetExpected();

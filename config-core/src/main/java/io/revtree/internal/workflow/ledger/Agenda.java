@@ -6,7 +6,7 @@ import io.revtree.internal.workflow.call.Sought;
 import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Records;
-import io.revtree.internal.workflow.plan.Board;
+import io.revtree.internal.workflow.plan.RolloutState;
 import io.revtree.internal.workflow.report.LedgerReport;
 import io.revtree.internal.workflow.report.RolloutReport;
 import io.revtree.internal.workflow.rollout.WaveClock;
@@ -67,9 +67,12 @@ public final class Agenda {
     public record SoakedWave(long number, long members, long soakSince) {
         static @Nullable SoakedWave of(Records records, WaveClock clock) {
             var plan = records.header().getStagingOrBuilder().getPlan();
-            Board board = records.board();
-            return records.policy().getHasCheck() && board.members > 0 && plan.getAwaited() == 0 && clock.hasSoaked()
-                    ? new SoakedWave(board.lastWave, board.members, plan.getSoakSince())
+            RolloutState rolloutState = records.rolloutState();
+            return records.policy().getHasCheck()
+                            && rolloutState.members > 0
+                            && plan.getAwaited() == 0
+                            && clock.hasSoaked()
+                    ? new SoakedWave(rolloutState.lastWave, rolloutState.members, plan.getSoakSince())
                     : null;
         }
     }
@@ -118,8 +121,8 @@ public final class Agenda {
     }
 
     /** Returns the input of that check. A removed or a failing device would fail any check. */
-    public List<String> toCheck() {
-        return head.readingAhead(records.board().toCheck(), records)
+    public List<String> targetsToCheck() {
+        return head.readingAhead(records.rolloutState().targetsToCheck(), records)
                 .filter(path -> {
                     Result last = records.result(path);
                     return last != null && !last.getFailed();
@@ -190,7 +193,7 @@ public final class Agenda {
     }
 
     private boolean hasSeats() {
-        return records.board().seats > 0;
+        return records.rolloutState().seats > 0;
     }
 
     private static Kind kind(TargetState row) {

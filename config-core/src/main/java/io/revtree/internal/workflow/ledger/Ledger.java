@@ -30,7 +30,7 @@ import io.revtree.internal.workflow.due.TargetPattern;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.report.StoredOptions;
-import io.revtree.internal.workflow.rollout.StoredBoard;
+import io.revtree.internal.workflow.rollout.StoredRolloutState;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.CallState;
 import io.revtree.internal.workflow.state.TargetState;
@@ -75,8 +75,8 @@ public final class Ledger {
     private final LedgerSubject subject;
     private final SideBranch<Records> side;
 
-    /** The board of the last transaction with the id of its result, until the next one takes it. */
-    private final AtomicReference<Map.@Nullable Entry<BlobId, StoredBoard>> written = new AtomicReference<>();
+    /** The roll-outs of the last transaction with the id of its result, until the next one takes it. */
+    private final AtomicReference<Map.@Nullable Entry<BlobId, StoredRolloutState>> written = new AtomicReference<>();
 
     /** The options of this instance, for records that it creates again. */
     private volatile RolloutPolicy policy = RolloutPolicy.STORED;
@@ -288,15 +288,15 @@ public final class Ledger {
         BranchHead fresh = refresh();
         AtomicReference<@Nullable HeadComparison> last = new AtomicReference<>();
         AtomicReference<@Nullable WaveClock> clock = new AtomicReference<>();
-        AtomicReference<@Nullable StoredBoard> board = new AtomicReference<>();
+        AtomicReference<@Nullable StoredRolloutState> rolloutState = new AtomicReference<>();
         Records committed = side.commitIfExists(
                 records -> {
                     subject.checkIsOf(name, records);
                     var earlier = written.getAndSet(null);
                     if (earlier != null && earlier.getKey().equals(records.storedId())) {
-                        records.storedBoard().inherit(earlier.getValue());
+                        records.storedRolloutState().takeDecoded(earlier.getValue());
                     }
-                    board.set(records.storedBoard());
+                    rolloutState.set(records.storedRolloutState());
                     if (savesCursor) {
                         records.saveCursor();
                     }
@@ -310,7 +310,7 @@ public final class Ledger {
         if (committed == null) {
             throw LedgerSubject.forgotten(name);
         }
-        written.set(Map.entry(committed.storedId(), Objects.requireNonNull(board.get())));
+        written.set(Map.entry(committed.storedId(), Objects.requireNonNull(rolloutState.get())));
         return new Agenda(committed, Objects.requireNonNull(last.get()).head(), Objects.requireNonNull(clock.get()));
     }
 

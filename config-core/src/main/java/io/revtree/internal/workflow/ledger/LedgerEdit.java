@@ -163,9 +163,9 @@ public final class LedgerEdit {
 
     /** Passes, halts and begins the roll-outs for which the time has come. Only the holder of the lease does this. */
     public void advanceRollouts() {
-        long lastWave = records.board().lastWave;
+        long lastWave = records.rolloutState().lastWave;
         rollouts().ifPresent(RolloutEdit::advance);
-        if (records.board().lastWave != lastWave) {
+        if (records.rolloutState().lastWave != lastWave) {
             comparison.rollbacks().dropReceipts();
         }
     }

@@ -45,10 +45,10 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
             VisibleTargets own = targets(edit);
             Records records = edit.records();
             Stream<String> halted = Stream.concat(
-                    records.board().staged().stream()
+                    records.rolloutState().staged().stream()
                             .filter(carrier -> carrier.isSuspect() && !carrier.isMember())
                             .map(Carrier::path),
-                    records.board().halts.values().stream()
+                    records.rolloutState().halts.values().stream()
                             .filter(halt -> !halt.isStop())
                             .flatMap(halt -> halt.targets().stream()));
             List<String> failed = Stream.concat(

@@ -2,9 +2,9 @@ package io.revtree.internal.workflow.ledger;
 
 import io.revtree.internal.workflow.carrier.Carriers;
 import io.revtree.internal.workflow.due.Records;
-import io.revtree.internal.workflow.plan.Board;
 import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.plan.Planner;
+import io.revtree.internal.workflow.plan.RolloutState;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Plan;
 import java.util.List;
@@ -19,7 +19,7 @@ final class RolloutEdit {
     private final Records records;
     private final Carriers carriers;
     private final Planner planner;
-    private final Board board;
+    private final RolloutState rolloutState;
     private final Plan.Builder plan;
     private final long now;
     private final boolean makesCalls;
@@ -29,7 +29,7 @@ final class RolloutEdit {
         this.records = records;
         this.carriers = carriers;
         this.planner = carriers.planner();
-        this.board = records.board();
+        this.rolloutState = records.rolloutState();
         this.plan = records.header().getStagingBuilder().getPlanBuilder();
         this.now = now;
         this.makesCalls = records.header().getPause() == Header.Pause.NONE
@@ -38,9 +38,9 @@ final class RolloutEdit {
 
     /** Takes every step that is due. */
     void advance() {
-        while (board.members > 0 || openWave()) {
+        while (rolloutState.members > 0 || openWave()) {
             countTime();
-            if (board.members > 0
+            if (rolloutState.members > 0
                     && !(hasSoaked() && hasAllAnswers() && !records.policy().getHasCheck() && close(null))) {
                 return;
             }
@@ -49,25 +49,27 @@ final class RolloutEdit {
 
     /** Opens the next wave, if none is open and one may begin; returns whether it has. */
     boolean openWave() {
-        if (board.members > 0) {
+        if (rolloutState.members > 0) {
             return false;
         }
         plan.clearRan().clearRunningSince().clearSoakSince();
         if (makesCalls && plan.getProblem().isEmpty()) {
             carriers.learnReads();
             // An invited target that needs no call arrives at once, and is the member of a second choice.
-            for (int choices = 0; choices < 2 && board.members == 0 && !board.isChosen; choices++) {
+            for (int choices = 0;
+                    choices < 2 && rolloutState.members == 0 && !rolloutState.isChoiceCurrent;
+                    choices++) {
                 planner.openWave();
                 carriers.follow();
             }
         }
-        return board.members > 0;
+        return rolloutState.members > 0;
     }
 
     /** Counts the time in which the wave waits for calls or agents, and ends the wait when that is over. */
     private void countTime() {
         long ran = plan.getRan() + (plan.getRunningSince() == 0 ? 0 : Math.max(0, now - plan.getRunningSince()));
-        boolean runs = makesCalls && plan.getAwaited() + board.summoned > 0;
+        boolean runs = makesCalls && plan.getAwaited() + rolloutState.summoned > 0;
         if (runs && ran < records.policy().getWaveTimeout()) {
             plan.setRunningSince(plan.getRunningSince() == 0 ? now : plan.getRunningSince());
             return;
@@ -101,7 +103,7 @@ final class RolloutEdit {
             plan.setHasSummoned(true).clearRan();
             countTime();
         }
-        return board.summoned == 0;
+        return rolloutState.summoned == 0;
     }
 
     /** Records the verdict of a check, unless the wave has other members now, or soaks again. */

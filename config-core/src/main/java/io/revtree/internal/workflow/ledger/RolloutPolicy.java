@@ -184,7 +184,7 @@ public final class RolloutPolicy {
         boolean followsStored = policy.getWaves().isEmpty() && records.hasWaves();
         if (excusesAbsent != records.header().getExcusesAbsent() && (excusesAbsent || !followsStored)) {
             records.header().setExcusesAbsent(excusesAbsent);
-            records.board().isChosen = false;
+            records.rolloutState().isChoiceCurrent = false;
         }
         if (!policy.getWaves().isEmpty()) {
             records.setPolicy(hasWaves() ? policy : null);

@@ -64,7 +64,7 @@ final class RolloutSteering {
             // The commits that wait for a first wave stop too.
             planner.beginBatches(
                     0,
-                    edit.records().board().staged().stream()
+                    edit.records().rolloutState().staged().stream()
                             .filter(carrier -> !carrier.isAbsent())
                             .map(Carrier::path)
                             .toList(),
@@ -87,7 +87,7 @@ final class RolloutSteering {
             String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
             if (place.equals("/")) {
                 free(edit, planner, place, dueSince);
-                List.copyOf(records.board().carriers.keySet()).forEach(planner::free);
+                List.copyOf(records.rolloutState().carriers.keySet()).forEach(planner::free);
                 planner.endHalts();
             } else if (records.targetsAt(place, "", false, 1).isEmpty()) {
                 throw LedgerReport.notATarget(ledger.name(), records, place);

@@ -13,22 +13,22 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The grouping of the changes on a board into batches. Not thread-safe. */
-record Batches(Board board, Batch.Start start) {
+/** The grouping of the changes on a state into batches. Not thread-safe. */
+record Batches(RolloutState state, Batch.Start start) {
 
     /**
      * Begins the batches for the members of a new wave. They are not the canaries of older commits that wait in their ring: a correction must
      * not prove the rest of its script, nor today's edit the commits for devices that are off.
      */
     void beginForWave() {
-        List<Carrier> wave = board.wave();
+        List<Carrier> wave = state.wave();
         List<Change> entering = new ArrayList<>();
         LastResult.forEachRun(wave, Carrier::tried, (changes, count) -> entering.addAll(changes));
         entering.removeIf(change -> change.batch() != 0);
         if (!entering.isEmpty()) {
             Set<Long> inRing = new HashSet<>();
             LastResult.forEachRun(
-                    board.staged(),
+                    state.staged(),
                     carrier -> carrier.ring().compareTo(wave.get(0).ring()) <= 0 ? carrier.changes() : List.of(),
                     (changes, count) -> changes.forEach(change -> inRing.add(change.commit())));
             begin(entering.stream(), inRing);
@@ -37,8 +37,8 @@ record Batches(Board board, Batch.Start start) {
 
     /** Begins an empty batch, and returns its number. */
     long next() {
-        long number = ++board.lastBatch;
-        board.batches.put(number, new Batch(number, start, List.of()));
+        long number = ++state.lastBatch;
+        state.batches.put(number, new Batch(number, start, List.of()));
         return number;
     }
 
@@ -58,7 +58,7 @@ record Batches(Board board, Batch.Start start) {
         }
         new TreeSet<>(firstCommits.values()).forEach(commit -> numbers.put(commit, next()));
         LastResult.forEachRun(
-                board.staged(),
+                state.staged(),
                 Carrier::changes,
                 (changes, count) -> changes.stream()
                         .filter(change -> change.batch() == 0 && numbers.containsKey(change.commit()))
@@ -76,9 +76,9 @@ record Batches(Board board, Batch.Start start) {
         var numbered = new LastResult<>(changes -> changes.stream()
                 .map(change -> joins.test(change) ? change.inBatch(batch.applyAsLong(change)) : change)
                 .toList());
-        for (Carrier carrier : board.staged()) {
+        for (Carrier carrier : state.staged()) {
             if (carrier.isTouched() || concerns.apply(carrier.changes())) {
-                board.put(carrier.mapped(numbered, carrier.load().since()));
+                state.put(carrier.mapped(numbered, carrier.load().since()));
             }
         }
     }
@@ -88,17 +88,17 @@ record Batches(Board board, Batch.Start start) {
      * when its devices turn out to be off one by one, and each part would have a canary in the same wave.
      */
     void reuniteUntried() {
-        Set<Long> tried = new HashSet<>(board.proofs.counts().keySet());
+        Set<Long> tried = new HashSet<>(state.proofs.counts().keySet());
         LastResult.forEachRun(
-                board.staged(),
+                state.staged(),
                 Carrier::unresolved,
                 (changes, count) -> changes.forEach(change -> tried.add(change.authorGroup())));
-        board.halts
+        state.halts
                 .values()
                 .forEach(halt -> halt.changes().values().forEach(change -> tried.add(change.authorGroup())));
         Map<Long, Set<Long>> byOrigin = new HashMap<>();
         LastResult.forEachRun(
-                board.staged(),
+                state.staged(),
                 Carrier::changes,
                 (changes, count) -> changes.stream()
                         .filter(change -> change.isInCommit() && !tried.contains(change.authorGroup()))
@@ -116,16 +116,16 @@ record Batches(Board board, Batch.Start start) {
     /** Deletes the batches that no carrier and no halt names. */
     void forgetUnused() {
 
-        Set<Long> unused = new HashSet<>(board.batches.keySet());
+        Set<Long> unused = new HashSet<>(state.batches.keySet());
         for (var named :
                 List.<Function<Carrier, List<Change>>>of(Carrier::changes, Carrier::sent, Carrier::failedWith)) {
             LastResult.forEachRun(
-                    board.staged(),
+                    state.staged(),
                     named,
                     (changes, count) -> changes.forEach(change -> unused.remove(change.batch())));
         }
-        board.halts.values().forEach(halt -> halt.batches().forEach(unused::remove));
-        unused.forEach(board.batches::remove);
+        state.halts.values().forEach(halt -> halt.batches().forEach(unused::remove));
+        unused.forEach(state.batches::remove);
     }
 
     /** Counts the verdict on some carriers for the batches of the changes that they have tried. */
@@ -138,10 +138,10 @@ record Batches(Board board, Batch.Start start) {
                         .map(Change::batch)
                         .distinct()
                         .forEach(number -> counts.merge(number, count, Long::sum)));
-        counts.forEach((number, count) -> board.batches.computeIfPresent(
+        counts.forEach((number, count) -> state.batches.computeIfPresent(
                 number,
                 (same, batch) -> batch.plus(new Batch.Tally(
-                        board.lastWave,
+                        state.lastWave,
                         hasPassed ? count : 0,
                         hasPassed ? 0 : count,
                         judged.get(0).ring().text()))));

@@ -63,7 +63,7 @@ public record Carrier(
     /** The permission to call a target for which no wave waits. */
     public enum Invitation {
         NONE,
-        /** More targets are invited than its changes have room for, so it needs one of {@link Board#seats}. */
+        /** More targets are invited than its changes have room for, so it needs one of {@link RolloutState#seats}. */
         SCARCE,
         OPEN
     }

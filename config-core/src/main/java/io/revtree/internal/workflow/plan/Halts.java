@@ -21,21 +21,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The beginnings and ends of the halts on a board. Not thread-safe. */
-record Halts(Board board, WaveRules rules) {
+/** The beginnings and ends of the halts on a state. Not thread-safe. */
+record Halts(RolloutState state, WaveRules rules) {
 
     /**
      * Halts for the failures of the last wave that are not tolerated. Besides their number, this needs another target that has succeeded, or
      * still may, with each change that they share: the tolerance must not let a bad value try one canary after another.
      */
     void judge() {
-        List<Carrier> staged = board.staged();
+        List<Carrier> staged = state.staged();
         List<Carrier> tolerated = staged.stream()
                 .filter(carrier -> carrier.weighs(Weight.TOLERATED))
                 .toList();
         List<Carrier> fresh = tolerated.stream()
                 .filter(carrier -> !carrier.isOnTrial()
-                        && Objects.requireNonNull(carrier.failure()).wave() == board.lastWave)
+                        && Objects.requireNonNull(carrier.failure()).wave() == state.lastWave)
                 .toList();
         if (fresh.isEmpty()) {
             return;
@@ -44,7 +44,7 @@ record Halts(Board board, WaveRules rules) {
         Map<Long, Long> carriers = count(staged.stream().map(Carrier::changes));
         Map<Long, Long> successes =
                 count(staged.stream().filter(Carrier::isMember).map(Carrier::tried));
-        board.proofs.counts().forEach((key, count) -> successes.merge(key, count, Long::sum));
+        state.proofs.counts().forEach((key, count) -> successes.merge(key, count, Long::sum));
         Predicate<Long> succeeds = key -> successes.getOrDefault(key, 0L) > 0;
         ToLongFunction<Carrier> failed = carrier -> Change.sizedKeys(carrier.failedWith()).stream()
                 .mapToLong(key -> failures.getOrDefault(key, 0L))
@@ -94,7 +94,7 @@ record Halts(Board board, WaveRules rules) {
 
     /** Begins a halt for failed carriers, which become suspects. A rescue that was quicker than the verdict counts like a later one. */
     void begin(List<Carrier> failed, Cause cause, String reason, String error) {
-        Set<Long> commitsOfSound = board.carriers.values().stream()
+        Set<Long> commitsOfSound = state.carriers.values().stream()
                 .filter(carrier -> carrier.failure() == null)
                 .flatMap(carrier -> carrier.changes().stream())
                 .map(Change::commit)
@@ -102,7 +102,7 @@ record Halts(Board board, WaveRules rules) {
         for (Carrier carrier : failed) {
             boolean isCorrected = !carrier.carriesAll(carrier.failedWith())
                     || carrier.untried().stream().anyMatch(change -> !commitsOfSound.contains(change.commit()));
-            board.put(carrier.failed(Objects.requireNonNull(carrier.failure())
+            state.put(carrier.failed(Objects.requireNonNull(carrier.failure())
                     .weighing(isCorrected ? Weight.CORRECTED : Weight.SUSPECT)));
         }
         add(failed.stream().map(Carrier::failedWith), failed.stream().map(Carrier::path), cause, reason, error);
@@ -112,15 +112,15 @@ record Halts(Board board, WaveRules rules) {
     void stop(long batch, String reason) {
         UnaryOperator<List<Change>> own = changes ->
                 changes.stream().filter(change -> change.batch() == batch).toList();
-        List<Carrier> carriers = board.staged().stream()
+        List<Carrier> carriers = state.staged().stream()
                 .filter(carrier -> !own.apply(carrier.changes()).isEmpty())
                 .toList();
         List<List<Change>> changes =
                 carriers.stream().map(Carrier::changes).map(own).toList();
-        Stream<String> passed = board.proofs.targetsWith(
+        Stream<String> passed = state.proofs.targetsWith(
                 changes.stream().flatMap(List::stream).map(Change::batchGroup).collect(Collectors.toSet()));
         if (!carriers.isEmpty()
-                && board.halts.values().stream()
+                && state.halts.values().stream()
                         .noneMatch(halt -> halt.isStop() && halt.batches().contains(batch))) {
             add(
                     changes.stream(),
@@ -146,18 +146,18 @@ record Halts(Board board, WaveRules rules) {
             places.addAll(same.places());
             targets.addAll(same.targets());
         }
-        long number = same == null ? ++board.lastHalt : same.number();
-        board.halts.put(number, new Halt(number, board.lastWave, cause, reason, error, changes, places, targets));
-        board.needsReview = true;
-        board.isChosen = false;
+        long number = same == null ? ++state.lastHalt : same.number();
+        state.halts.put(number, new Halt(number, state.lastWave, cause, reason, error, changes, places, targets));
+        state.needsReview = true;
+        state.isChoiceCurrent = false;
     }
 
     /** The failures of one wave in one place share a halt. Two halts would each hold the correction of the other. */
     private @Nullable Halt ofThisWave(Set<String> places) {
-        return board.halts.values().stream()
+        return state.halts.values().stream()
                 .filter(halt -> !halt.isStop()
                         && halt.cause() != Cause.LOST
-                        && halt.wave() == board.lastWave
+                        && halt.wave() == state.lastWave
                         && !Collections.disjoint(halt.places(), places))
                 .findFirst()
                 .orElse(null);
@@ -165,33 +165,33 @@ record Halts(Board board, WaveRules rules) {
 
     /** Ends some halts, and returns whether there were any. */
     boolean end(Predicate<Halt> isOver) {
-        List<Halt> over = board.halts.values().stream().filter(isOver).toList();
-        over.forEach(halt -> board.halts.remove(halt.number()));
-        board.isChosen &= over.isEmpty();
+        List<Halt> over = state.halts.values().stream().filter(isOver).toList();
+        over.forEach(halt -> state.halts.remove(halt.number()));
+        state.isChoiceCurrent &= over.isEmpty();
         return !over.isEmpty();
     }
 
     /** A further edit must not end a stop, so that lasts until nothing is under way in its places. */
     private boolean isInUse(Set<String> places) {
-        return board.carriers.values().stream()
+        return state.carriers.values().stream()
                 .flatMap(carrier -> carrier.changes().stream())
                 .anyMatch(change -> places.contains(change.place()));
     }
 
     /** Ends the halts and trials whose changes are gone, and takes back the permissions that a halt or a suspect has overtaken. */
     void review() {
-        Set<Long> carried = board.carriedKeys();
+        Set<Long> carried = state.carriedKeys();
         end(halt -> halt.isStop() && !isInUse(halt.places()));
-        for (Halt halt : List.copyOf(board.halts.values())) {
+        for (Halt halt : List.copyOf(state.halts.values())) {
             List<Change> withdrawn = halt.changes().values().stream()
                     .filter(change -> halt.cause() == Cause.LOST || !carried.contains(change.id()))
                     .toList();
             if (!halt.isStop() && !withdrawn.isEmpty()) {
-                new Withdrawals(board, rules).narrow(halt, withdrawn);
+                new Withdrawals(state, rules).narrow(halt, withdrawn);
             }
         }
-        List<Carrier> staged = board.staged();
-        Holds holds = new Holds(staged, board.halts.values(), rules);
+        List<Carrier> staged = state.staged();
+        Holds holds = new Holds(staged, state.halts.values(), rules);
         for (Carrier carrier : staged) {
             boolean isVoid = switch (carrier.stage()) {
                 case ADMITTED ->
@@ -204,13 +204,13 @@ record Halts(Board board, WaveRules rules) {
                 case WAITING, PROBED, FREE, FREE_CALLED -> false;
             };
             if (isVoid) {
-                board.put(carrier.interrupted(board.lastWave));
+                state.put(carrier.interrupted(state.lastWave));
             } else if (carrier.invitation() != Invitation.NONE
                     && carrier.stage() != Stage.ARRIVED
                     && (!holds.allowsProbe(carrier) || holds.suspect(carrier) != null)) {
-                board.put(carrier.with(Invitation.NONE));
+                state.put(carrier.with(Invitation.NONE));
             }
         }
-        board.needsReview = false;
+        state.needsReview = false;
     }
 }

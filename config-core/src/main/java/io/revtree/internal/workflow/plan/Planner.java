@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of roll-outs, as edits of a {@link Board}. The events of one target read no other carrier; {@link #settle} draws the
+ * The events of roll-outs, as edits of a {@link RolloutState}. The events of one target read no other carrier; {@link #settle} draws the
  * conclusions from a series of them. Not thread-safe.
  */
 public final class Planner {
 
-    private final Board board;
+    private final RolloutState state;
     private final WaveRules rules;
     private final Batches batches;
     private final Consumer<Carrier> onPass;
@@ -33,12 +33,12 @@ public final class Planner {
     private final List<String> unjudged = new ArrayList<>();
 
     /** @param onPass gets each carrier whose last call has become its passed input. The caller then says again what it {@link #wants} */
-    public Planner(Board board, WaveRules rules, Batch.Start start, Consumer<Carrier> onPass) {
-        this.board = board;
+    public Planner(RolloutState state, WaveRules rules, Batch.Start start, Consumer<Carrier> onPass) {
+        this.state = state;
         this.rules = rules;
-        this.batches = new Batches(board, start);
+        this.batches = new Batches(state, start);
         this.onPass = onPass;
-        this.halts = new Halts(board, rules);
+        this.halts = new Halts(state, rules);
     }
 
     // The events of one target
@@ -49,22 +49,22 @@ public final class Planner {
      * @param isMended whether the new ones are from a commit that has touched only failed targets
      */
     public void wants(String path, Load load, boolean isMended) {
-        Carrier old = board.carriers.get(path);
+        Carrier old = state.carriers.get(path);
         Carrier next = old != null
                 ? old.with(load)
                 : new Carrier(
-                        path, load, Stage.WAITING, List.of(), null, Presence.PRESENT, Invitation.NONE, board.lastWave);
+                        path, load, Stage.WAITING, List.of(), null, Presence.PRESENT, Invitation.NONE, state.lastWave);
         if (load.changes().isEmpty() && !next.isTouched()) {
-            board.put(path, null);
+            state.put(path, null);
         } else if (load.changes().stream().allMatch(Change::isRestored)
                 || (old != null && old.isFree() && next.carriesOnly(old.changes()))) {
-            board.put(freed(next));
+            state.put(freed(next));
         } else if (old == null || (next.carriesAll(old.changes()) && next.carriesOnly(old.changes()))) {
-            board.put(next);
+            state.put(next);
         } else {
             Carrier changed =
                     (isMended || !next.carriesAll(next.failedWith()) ? corrected(next) : next).with(Invitation.NONE);
-            board.put(
+            state.put(
                     switch (old.stage()) {
                         case ADMITTED -> changed.waiting();
                         case FREE -> suspectedAgain(old, changed).waiting();
@@ -92,7 +92,7 @@ public final class Planner {
     private Carrier freed(Carrier carrier) {
         return carrier.isFree()
                 ? carrier
-                : carrier.interrupted(board.lastWave)
+                : carrier.interrupted(state.lastWave)
                         .at(Stage.FREE, List.of())
                         .mapped(
                                 changes -> changes.stream()
@@ -121,7 +121,7 @@ public final class Planner {
     /** Notes that a call with the wanted input begins. */
     public void called(String path) {
         edit(path, old -> {
-            board.seats -= old.stage() == Stage.WAITING && old.invitation() == Invitation.SCARCE ? 1 : 0;
+            state.seats -= old.stage() == Stage.WAITING && old.invitation() == Invitation.SCARCE ? 1 : 0;
             return old.at(
                     old.isFree() ? Stage.FREE_CALLED : old.isMember() ? Stage.CALLED : Stage.PROBED, old.changes());
         });
@@ -180,14 +180,14 @@ public final class Planner {
         edit(path, old -> switch (old.stage()) {
             case CALLED, APPLIED, SUMMONED -> {
                 if (!old.carriesOnly(old.sent())) {
-                    yield old.stage() == Stage.CALLED ? old.interrupted(board.lastWave) : old;
+                    yield old.stage() == Stage.CALLED ? old.interrupted(state.lastWave) : old;
                 }
                 yield old.carriesAll(old.sent())
                         ? old.at(Stage.CALLED, old.sent())
-                        : old.interrupted(board.lastWave).entering(board.lastWave);
+                        : old.interrupted(state.lastWave).entering(state.lastWave);
             }
             case PROBED ->
-                old.isTolerated() || old.hasFailed(Cause.LATE) ? unseated(old) : old.interrupted(board.lastWave);
+                old.isTolerated() || old.hasFailed(Cause.LATE) ? unseated(old) : old.interrupted(state.lastWave);
             case FREE_CALLED -> failedFreely(old, Cause.LATE);
             case WAITING, ADMITTED, ARRIVED, FREE -> old;
         });
@@ -213,11 +213,11 @@ public final class Planner {
 
     /** Fails a target whose device has undone its last call, even if that has passed. */
     public void fellBack(String path) {
-        board.proofs.retract(path::equals);
+        state.proofs.retract(path::equals);
         // The last choice may have relied on its proof.
-        board.staged().stream()
+        state.staged().stream()
                 .filter(carrier -> !carrier.isOnTrial())
-                .forEach(carrier -> board.put(carrier.waiting()));
+                .forEach(carrier -> state.put(carrier.waiting()));
         edit(
                 path,
                 old -> old.isFree() ? old : failed(old, Cause.REFUSED, old.isOnTrial() ? old.sent() : old.changes()));
@@ -228,7 +228,7 @@ public final class Planner {
         edit(
                 path,
                 old -> old.failed(new Failure(
-                        cause, weight, old.changes().stream().filter(wasSent).toList(), board.lastWave)));
+                        cause, weight, old.changes().stream().filter(wasSent).toList(), state.lastWave)));
     }
 
     /** Lets a target have its present changes without a wave. */
@@ -238,14 +238,14 @@ public final class Planner {
 
     /** Drops a target whose device is gone. Its halts stay. */
     public void forget(String path) {
-        board.put(path, null);
+        state.put(path, null);
     }
 
     private void edit(String path, Function<Carrier, @Nullable Carrier> edit) {
-        Carrier old = board.carriers.get(path);
+        Carrier old = state.carriers.get(path);
         Carrier next = old == null ? null : edit.apply(old);
         if (old != null && !old.equals(next)) {
-            board.put(path, next);
+            state.put(path, next);
         }
     }
 
@@ -257,7 +257,7 @@ public final class Planner {
     }
 
     private Carrier unseated(Carrier probed) {
-        board.seats += probed.invitation() == Invitation.SCARCE ? 1 : 0;
+        state.seats += probed.invitation() == Invitation.SCARCE ? 1 : 0;
         return probed.at(Stage.WAITING, List.of());
     }
 
@@ -266,11 +266,11 @@ public final class Planner {
             return accepted(carrier, cause); // a failure with the passed input blames no change
         }
         unjudged.add(carrier.path());
-        return carrier.waiting().failed(new Failure(cause, Weight.TOLERATED, changes, board.lastWave));
+        return carrier.waiting().failed(new Failure(cause, Weight.TOLERATED, changes, state.lastWave));
     }
 
     private Carrier accepted(Carrier carrier, Cause cause) {
-        return carrier.waiting().failed(new Failure(cause, Weight.ACCEPTED, carrier.tried(), board.lastWave));
+        return carrier.waiting().failed(new Failure(cause, Weight.ACCEPTED, carrier.tried(), state.lastWave));
     }
 
     /** A failure on the way back keeps the changes of the earlier call, which may be its cause. */
@@ -285,7 +285,7 @@ public final class Planner {
                                         cause,
                                         Weight.ACCEPTED,
                                         carrier.sent().isEmpty() ? carrier.failedWith() : carrier.sent(),
-                                        board.lastWave));
+                                        state.lastWave));
     }
 
     /** Returns the carrier of the changes that have come since the call; null for none. */
@@ -316,7 +316,7 @@ public final class Planner {
             countFailures();
             halts.judge();
         }
-        if (board.needsReview) {
+        if (state.needsReview) {
             halts.review();
         }
     }
@@ -324,7 +324,7 @@ public final class Planner {
     private List<Carrier> countFailures() {
         Supplier<Stream<Carrier>> failed = () -> unjudged.stream()
                 .distinct()
-                .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
+                .flatMap(path -> Stream.ofNullable(state.carriers.get(path)))
                 .filter(carrier -> carrier.failure() != null);
         batches.begin(failed.get().flatMap(carrier -> carrier.failedWith().stream()));
         List<Carrier> counted = failed.get().toList();
@@ -335,61 +335,61 @@ public final class Planner {
 
     /** Chooses the next wave and the invitations, unless a wave is open or the last choice stands.  */
     public void openWave() {
-        if (board.members > 0 || board.isChosen) {
+        if (state.members > 0 || state.isChoiceCurrent) {
             return;
         }
         // No wave would time out for a target that has fallen silent after an interrupted trial.
-        board.staged().stream()
+        state.staged().stream()
                 .filter(carrier -> carrier.isAbsent()
                         && carrier.hasFailed(Cause.INTERRUPTED)
                         && carrier.isSuspect()
                         && !carrier.isOnTrial())
-                .forEach(carrier -> board.put(failed(carrier, Cause.LATE, carrier.unresolved())));
+                .forEach(carrier -> state.put(failed(carrier, Cause.LATE, carrier.unresolved())));
         countFailures();
         halts.judge();
         settle();
-        List<Carrier> interrupted = board.carriers.values().stream()
+        List<Carrier> interrupted = state.carriers.values().stream()
                 .filter(carrier -> !carrier.withdrawn().isEmpty())
                 .toList();
         Set<String> undecided =
-                interrupted.isEmpty() ? Set.of() : new Withdrawals(board, rules).judge(interrupted, batches);
+                interrupted.isEmpty() ? Set.of() : new Withdrawals(state, rules).judge(interrupted, batches);
         settle();
         batches.reuniteUntried();
-        if (!board.proofs.cohorts().isEmpty()) {
-            board.proofs.update(Map.of(), board.carriedKeys());
+        if (!state.proofs.cohorts().isEmpty()) {
+            state.proofs.update(Map.of(), state.carriedKeys());
         }
-        List<Carrier> staged = board.staged();
-        WaveChoice choice = new WaveChoice(staged, board.proofs.counts(), board.halts.values(), undecided, rules);
+        List<Carrier> staged = state.staged();
+        WaveChoice choice = new WaveChoice(staged, state.proofs.counts(), state.halts.values(), undecided, rules);
         for (Carrier carrier : staged) {
             Invitation invitation = choice.invitations.getOrDefault(carrier.path(), Invitation.NONE);
             if (invitation != carrier.invitation()) {
-                board.put(carrier.with(invitation));
+                state.put(carrier.with(invitation));
             }
         }
-        board.lastWave += choice.members.isEmpty() ? 0 : 1;
-        choice.members.forEach(member -> board.put(member.entering(board.lastWave)));
+        state.lastWave += choice.members.isEmpty() ? 0 : 1;
+        choice.members.forEach(member -> state.put(member.entering(state.lastWave)));
         batches.beginForWave();
         batches.forgetUnused();
-        board.seats = choice.seats;
-        board.isChosen = true;
+        state.seats = choice.seats;
+        state.isChoiceCurrent = true;
     }
 
     /** Makes the wave wait for a sign of life from some applied members, and returns their paths. */
     public List<String> summon(Predicate<Carrier> members) {
-        List<Carrier> summoned = board.wave().stream()
+        List<Carrier> summoned = state.wave().stream()
                 .filter(member -> member.stage() == Stage.APPLIED && members.test(member))
                 .toList();
-        summoned.forEach(member -> board.put(member.at(Stage.SUMMONED, member.sent())));
+        summoned.forEach(member -> state.put(member.at(Stage.SUMMONED, member.sent())));
         return summoned.stream().map(Carrier::path).toList();
     }
 
     /** Ends the wait for the members that are not applied, and returns them. Those that were called have failed. */
     public List<Carrier> timeOut() {
-        List<Carrier> late = board.wave().stream()
+        List<Carrier> late = state.wave().stream()
                 .filter(member -> member.stage() != Stage.APPLIED)
                 .toList();
         late.forEach(
-                member -> board.put(member.isOnTrial() ? failed(member, Cause.LATE, member.sent()) : member.waiting()));
+                member -> state.put(member.isOnTrial() ? failed(member, Cause.LATE, member.sent()) : member.waiting()));
         return late;
     }
 
@@ -401,21 +401,21 @@ public final class Planner {
     public boolean closeWave(@Nullable String error) {
         timeOut();
         settle();
-        List<Carrier> applied = board.wave();
+        List<Carrier> applied = state.wave();
         if (error == null) {
             Map<String, List<Change>> proved = new LinkedHashMap<>();
             // A target that was mended alone says nothing about the others.
             applied.stream()
                     .filter(member -> member.failure() == null
-                            || board.halts.values().stream()
+                            || state.halts.values().stream()
                                     .noneMatch(halt ->
                                             !halt.isStop() && halt.targets().contains(member.path())))
                     .forEach(member -> proved.put(member.path(), member.proved()));
             batches.tally(applied, true);
-            applied.forEach(member -> board.put(member.path(), passed(member)));
-            board.proofs.update(proved, board.carriedKeys());
+            applied.forEach(member -> state.put(member.path(), passed(member)));
+            state.proofs.update(proved, state.carriedKeys());
         } else if (!applied.isEmpty()) {
-            applied.forEach(member -> board.put(failed(member, Cause.CHECK, member.sent())));
+            applied.forEach(member -> state.put(failed(member, Cause.CHECK, member.sent())));
             halts.begin(countFailures(), Cause.CHECK, "the check failed", error);
         }
         return !applied.isEmpty();
@@ -423,18 +423,18 @@ public final class Planner {
 
     /** Lets all changes begin anew with a first wave, since the calls so far prove nothing. Halts stay. */
     public void restart() {
-        board.proofs.retract(path -> true);
-        for (Carrier carrier : List.copyOf(board.carriers.values())) {
-            board.put(carrier.interrupted(board.lastWave));
+        state.proofs.retract(path -> true);
+        for (Carrier carrier : List.copyOf(state.carriers.values())) {
+            state.put(carrier.interrupted(state.lastWave));
             wants(carrier.path(), carrier.load(), false); // frees the way back again
         }
-        board.isChosen = false;
+        state.isChoiceCurrent = false;
     }
 
     /** Forgets the sequences of commits, which mean nothing on a branch that was reset. */
     public void forgetCommits() {
-        List.copyOf(board.carriers.values())
-                .forEach(carrier -> board.put(carrier.mapped(
+        List.copyOf(state.carriers.values())
+                .forEach(carrier -> state.put(carrier.mapped(
                         changes -> changes.stream()
                                 .map(change -> change.isBare() ? change : change.madeBy(0, change.author(), false))
                                 .toList(),
@@ -443,8 +443,8 @@ public final class Planner {
 
     /** Replaces the texts that may quote a value, which has become a secret. */
     public void forgetTexts(String replacement) {
-        Map.copyOf(board.halts)
-                .forEach((number, old) -> board.halts.put(
+        Map.copyOf(state.halts)
+                .forEach((number, old) -> state.halts.put(
                         number,
                         new Halt(
                                 number,
@@ -455,8 +455,8 @@ public final class Planner {
                                 old.changes(),
                                 old.places(),
                                 old.targets())));
-        Map.copyOf(board.batches)
-                .forEach((number, old) -> board.batches.put(
+        Map.copyOf(state.batches)
+                .forEach((number, old) -> state.batches.put(
                         number,
                         new Batch(
                                 number,
@@ -480,9 +480,9 @@ public final class Planner {
 
     /** Gives a batch to some changes of some targets before any wave does, with a number if that is still free. */
     public void beginBatches(long number, List<String> paths, Predicate<Change> isOwn) {
-        board.lastBatch = Math.max(board.lastBatch, number - 1);
+        state.lastBatch = Math.max(state.lastBatch, number - 1);
         batches.begin(paths.stream()
-                .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
+                .flatMap(path -> Stream.ofNullable(state.carriers.get(path)))
                 .flatMap(carrier -> carrier.changes().stream())
                 .filter(isOwn));
     }
@@ -510,7 +510,7 @@ public final class Planner {
     public boolean skip(long batch) {
         Map<String, List<Change>> proved = new LinkedHashMap<>();
         List<Carrier> members = new ArrayList<>();
-        for (Carrier carrier : board.staged()) {
+        for (Carrier carrier : state.staged()) {
             List<Change> own = carrier.tried().stream()
                     .filter(change -> change.batch() == batch)
                     .toList();
@@ -522,7 +522,7 @@ public final class Planner {
                 if (carrier.isMember()) {
                     members.add(carrier);
                 }
-                board.put(
+                state.put(
                         carrier.path(),
                         isApplied
                                 ? passed(carrier)
@@ -530,7 +530,7 @@ public final class Planner {
             }
         }
         batches.tally(members, true);
-        board.proofs.update(proved, board.carriedKeys());
+        state.proofs.update(proved, state.carriedKeys());
         return halts.end(halt -> halt.batches().contains(batch)) || !proved.isEmpty();
     }
 }

@@ -26,17 +26,17 @@ final class Withdrawals {
     private static final String REASON =
             "a target has not recovered from a withdrawn value, so that author's other values wait for its recovery or its retry";
 
-    private final Board board;
+    private final RolloutState state;
     private final WaveRules rules;
     private final Map<Long, Long> carriers = new HashMap<>();
 
     /** The newest commit of a value for a single target, by {@link Change#origin}. */
     private final Map<Long, Long> newest = new HashMap<>();
 
-    Withdrawals(Board board, WaveRules rules) {
-        this.board = board;
+    Withdrawals(RolloutState state, WaveRules rules) {
+        this.state = state;
         this.rules = rules;
-        List<Carrier> sound = board.staged().stream()
+        List<Carrier> sound = state.staged().stream()
                 .filter(carrier -> carrier.failure() == null)
                 .toList();
         LastResult.forEachRun(
@@ -49,7 +49,7 @@ final class Withdrawals {
                 Carrier::changes,
                 (changes, count) -> Change.own(changes).stream()
                         .filter(change -> change.isInCommit()
-                                && change.commit() < board.head
+                                && change.commit() < state.head
                                 && carriers.getOrDefault(change.id(), 0L) == 1)
                         .forEach(change -> newest.merge(change.origin(), change.commit(), Math::max)));
     }
@@ -70,10 +70,10 @@ final class Withdrawals {
         Set<String> undecided = new HashSet<>();
         for (Carrier carrier : interrupted) {
             if (!haveSiblings(carrier.withdrawn())) {
-                board.put(carrier.withWithdrawnBare());
+                state.put(carrier.withWithdrawnBare());
             } else if (carrier.isAbsent() || carrier.isTolerated()) {
-                board.put(carrier.failed(
-                        new Failure(Cause.LOST, Weight.CORRECTED, carrier.failedWith(), board.lastWave)));
+                state.put(carrier.failed(
+                        new Failure(Cause.LOST, Weight.CORRECTED, carrier.failedWith(), state.lastWave)));
                 lost.add(carrier);
             } else if (carrier.isFree() && carrier.load().unit().isEmpty()) { // a move may itself need a wave
                 Change.own(carrier.withdrawn()).forEach(change -> undecided.add(change.place()));
@@ -82,23 +82,23 @@ final class Withdrawals {
         if (!lost.isEmpty()) {
             long batch = batches.next();
             put(
-                    ++board.lastHalt,
+                    ++state.lastHalt,
                     "",
                     lost.stream()
                             .flatMap(carrier -> Change.own(carrier.withdrawn()).stream())
                             .map(change -> change.inBatch(batch))
                             .toList(),
                     lost);
-            board.needsReview = true;
+            state.needsReview = true;
         }
         return undecided;
     }
 
     /** Ends a halt that has lost a value, or narrows it to the siblings. It waits for no held target, or two halts could wait for each other. */
     void narrow(Halt halt, List<Change> withdrawn) {
-        Holds holds = new Holds(board.staged(), board.halts.values(), rules);
+        Holds holds = new Holds(state.staged(), state.halts.values(), rules);
         List<Carrier> unrecovered = halt.targets().stream()
-                .flatMap(path -> Stream.ofNullable(board.carriers.get(path)))
+                .flatMap(path -> Stream.ofNullable(state.carriers.get(path)))
                 .filter(carrier ->
                         carrier.failure() != null && carrier.load().unit().isEmpty() && !holds.isHalted(carrier))
                 .toList();
@@ -106,8 +106,8 @@ final class Withdrawals {
                 .filter(change -> halt.places().contains(change.place()))
                 .toList();
         if (unrecovered.isEmpty() || !(haveSiblings(own) || hasLostAnother(halt, own))) {
-            board.halts.remove(halt.number());
-            board.isChosen = false;
+            state.halts.remove(halt.number());
+            state.isChoiceCurrent = false;
         } else if (halt.cause() != Cause.LOST
                 || unrecovered.size() < halt.targets().size()) {
             put(halt.number(), halt.error(), own, unrecovered);
@@ -120,7 +120,7 @@ final class Withdrawals {
                 .filter(change -> change.kind() == Change.Kind.FIELD)
                 .map(Change::origin)
                 .collect(Collectors.toSet());
-        return board.carriers.values().stream()
+        return state.carriers.values().stream()
                 .filter(carrier -> carrier.isFree() && !halt.targets().contains(carrier.path()))
                 .flatMap(carrier -> carrier.failedWith().stream())
                 .anyMatch(change -> origins.contains(change.origin()));
@@ -137,17 +137,17 @@ final class Withdrawals {
                 changes.put(change.id(), change);
             }
         }
-        board.halts.put(
+        state.halts.put(
                 number,
                 new Halt(
                         number,
-                        board.lastWave,
+                        state.lastWave,
                         Cause.LOST,
                         REASON,
                         error,
                         changes,
                         withdrawn.stream().map(Change::place).collect(Collectors.toCollection(TreeSet::new)),
                         targets.stream().map(Carrier::path).collect(Collectors.toCollection(TreeSet::new))));
-        board.isChosen = false;
+        state.isChoiceCurrent = false;
     }
 }

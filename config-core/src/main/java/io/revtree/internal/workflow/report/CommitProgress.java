@@ -25,7 +25,7 @@ final class CommitProgress {
     CommitProgress(Records records, Step step) {
         this.records = records;
         this.at = step.sequence();
-        this.proofs = records.board().proofs.counts();
+        this.proofs = records.rolloutState().proofs.counts();
         this.targets = step.madeDue(
                 records, reader -> reader.getFrom() <= at && (reader.getUntil() == 0 || at < reader.getUntil()));
     }
@@ -41,7 +41,7 @@ final class CommitProgress {
                 return new Progress(true, false, row.path(), row.trouble().error());
             }
         }
-        for (Halt halt : records.board().halts.values()) {
+        for (Halt halt : records.rolloutState().halts.values()) {
             String cause = lacking.stream()
                     .map(TargetState::path)
                     .filter(halt.targets()::contains)

@@ -77,7 +77,7 @@ final class FailureReport {
             }
         });
         if (visible.isAll()) {
-            records.board().halts.values().stream()
+            records.rolloutState().halts.values().stream()
                     .filter(halt -> !halt.isStop())
                     .forEach(this::addFailedMembers);
         }

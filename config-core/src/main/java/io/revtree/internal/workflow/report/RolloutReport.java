@@ -5,7 +5,6 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.VisibleTargets;
 import io.revtree.internal.workflow.plan.Batch;
-import io.revtree.internal.workflow.plan.Board;
 import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.plan.Carrier.Stage;
 import io.revtree.internal.workflow.plan.Change;
@@ -13,6 +12,7 @@ import io.revtree.internal.workflow.plan.Failure;
 import io.revtree.internal.workflow.plan.Halt;
 import io.revtree.internal.workflow.plan.Holds;
 import io.revtree.internal.workflow.plan.LastResult;
+import io.revtree.internal.workflow.plan.RolloutState;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.rollout.WaveClock;
 import io.revtree.internal.workflow.state.TargetState;
@@ -37,7 +37,7 @@ public final class RolloutReport {
     private final String name;
     private final Records records;
     private final WaveClock clock;
-    private final Board board;
+    private final RolloutState rolloutState;
     private final List<Carrier> staged;
     private final Holds holds;
 
@@ -45,9 +45,9 @@ public final class RolloutReport {
         this.name = name;
         this.records = records;
         this.clock = clock;
-        this.board = records.board();
-        this.staged = board.staged();
-        this.holds = new Holds(staged, board.halts.values(), records.rules());
+        this.rolloutState = records.rolloutState();
+        this.staged = rolloutState.staged();
+        this.holds = new Holds(staged, rolloutState.halts.values(), records.rules());
     }
 
     /** Returns whether waves have a check. For agents, the request after a soak is one. */
@@ -58,13 +58,13 @@ public final class RolloutReport {
 
     /** Returns false if no roll-out is halted, without reading a carrier. */
     public static boolean mayBeHalted(Records records) {
-        return !records.board().halts.isEmpty()
+        return !records.rolloutState().halts.isEmpty()
                 || !records.header()
                         .getStagingOrBuilder()
                         .getPlan()
                         .getProblem()
                         .isEmpty()
-                || records.board().batches.values().stream()
+                || records.rolloutState().batches.values().stream()
                         .flatMap(batch -> batch.waves().stream())
                         .anyMatch(wave -> wave.failed() > 0);
     }
@@ -113,7 +113,7 @@ public final class RolloutReport {
 
     /** Returns whether a roll-out is under way that does not only wait for absent targets. */
     boolean isUnderWay() {
-        return !board.halts.isEmpty()
+        return !rolloutState.halts.isEmpty()
                 || staged.stream()
                         .anyMatch(carrier -> isAwaited(carrier)
                                 && absentPredecessor(carrier) == null
@@ -187,12 +187,13 @@ public final class RolloutReport {
                             .add(carrier));
         }
         Map<Long, Halt> halts = new HashMap<>();
-        board.halts
+        rolloutState
+                .halts
                 .values()
                 .forEach(halt -> halt.batches()
                         .forEach(
                                 number -> halts.merge(number, halt, (older, newer) -> newer.isStop() ? older : newer)));
-        return board.batches.values().stream()
+        return rolloutState.batches.values().stream()
                 .filter(batch -> halts.containsKey(batch.number())
                         || byBatch.getOrDefault(batch.number(), List.of()).stream()
                                 .anyMatch(RolloutReport::isAwaited))
@@ -275,7 +276,7 @@ public final class RolloutReport {
                         wave.passed() + wave.failed(), wave.passed(), wave.failed(), value(wave.ring()))));
         if (!members.isEmpty()) {
             boolean hasVerdicts =
-                    !waves.isEmpty() && batch.waves().get(waves.size() - 1).wave() == board.lastWave;
+                    !waves.isEmpty() && batch.waves().get(waves.size() - 1).wave() == rolloutState.lastWave;
             Rollout.Wave judged = hasVerdicts ? waves.remove(waves.size() - 1) : new Rollout.Wave(0, 0, 0, null);
             long applied = members.stream()
                     .filter(member -> member.stage() == Stage.APPLIED || member.stage() == Stage.SUMMONED)
@@ -293,7 +294,7 @@ public final class RolloutReport {
         if (!hasMembers || clock.soakEnd() == null) {
             return clock.windowOpens() == null ? Rollout.Phase.CALLING : Rollout.Phase.CLOSED;
         }
-        return clock.hasSoaked() && (records.policy().getHasCheck() || board.summoned > 0)
+        return clock.hasSoaked() && (records.policy().getHasCheck() || rolloutState.summoned > 0)
                 ? Rollout.Phase.CHECKING
                 : Rollout.Phase.SOAKING;
     }

@@ -58,7 +58,7 @@ final class TableMap<K, V, M extends Message> extends AbstractMap<K, V> {
     }
 
     /** Takes the entries of the map that has written this table, which nobody may use afterwards. */
-    void inherit(TableMap<K, V, M> writer) {
+    void takeDecoded(TableMap<K, V, M> writer) {
         if (writer.isLoaded && !isLoaded) {
             cells = writer.cells;
             isLoaded = true;

@@ -32,7 +32,8 @@ final class ModelFleet {
     final Map<String, Map<String, String>> tree = new TreeMap<>();
     final Map<String, Map<String, String>> devices = new TreeMap<>();
     final Set<String> off = new TreeSet<>();
-    final Board board = new Board(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new Proofs(new TreeMap<>()));
+    final RolloutState state =
+            new RolloutState(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new Proofs(new TreeMap<>()));
     final Planner planner;
     final DeviceOracle oracle;
 
@@ -52,7 +53,7 @@ final class ModelFleet {
         previous = Map.copyOf(tree);
         oracle = new DeviceOracle(tree, devices, this::ring, tolerance);
         planner = new Planner(
-                board,
+                state,
                 new WaveRules(new WaveSizes(sizes), tolerance, excusesAbsent, "10m"),
                 new Batch.Start(ByteString.EMPTY, 0),
                 carrier -> passed.put(carrier.path(), device(carrier.path())));
@@ -139,13 +140,13 @@ final class ModelFleet {
     private void commit(Runnable edits, boolean restores) {
         previous = Map.copyOf(tree);
         edits.run();
-        board.head = ++commit;
+        state.head = ++commit;
         oracle.committed(commit, previous);
         List<String> touched = all().stream()
                 .filter(host -> !wanted(host).equals(previous.getOrDefault(host, Map.of())))
                 .toList();
         boolean mends = touched.stream()
-                .map(board.carriers::get)
+                .map(state.carriers::get)
                 .allMatch(carrier -> carrier != null && carrier.failure() != null);
         touched.forEach(host -> describe(host, mends, restores));
         follow();
@@ -167,7 +168,7 @@ final class ModelFleet {
 
     private void describe(String host, boolean mends, boolean restores) {
         Map<String, String> base = passed.getOrDefault(host, Map.of());
-        Carrier old = board.carriers.get(host);
+        Carrier old = state.carriers.get(host);
         List<Change> known = old == null ? List.of() : old.changes();
         List<Change> changes = new ArrayList<>();
         if (base.isEmpty() != wanted(host).isEmpty()) {
@@ -199,7 +200,7 @@ final class ModelFleet {
     /** Tells the planner the state of each target, and makes the calls that need no wave. */
     void follow() {
         for (String host : all()) {
-            if (!board.carriers.containsKey(host)
+            if (!state.carriers.containsKey(host)
                     && !repeated.contains(host)
                     && wanted(host).equals(passed.getOrDefault(host, Map.of()))) {
                 continue;
@@ -211,13 +212,13 @@ final class ModelFleet {
             } else if (!has(device(host), REFUSED)) {
                 planner.has(host);
             }
-            Carrier carrier = board.carriers.get(host);
+            Carrier carrier = state.carriers.get(host);
             if (carrier != null && carrier.isFree() && !off.contains(host) && needsCall(host)) {
                 call(host);
             }
         }
         planner.settle();
-        board.halts.values().forEach(halt -> assertThat(board.batches.keySet()).containsAll(halt.batches()));
+        state.halts.values().forEach(halt -> assertThat(state.batches.keySet()).containsAll(halt.batches()));
     }
 
     private boolean needsCall(String host) {
@@ -228,13 +229,13 @@ final class ModelFleet {
 
     /** Opens a wave if none is open, and makes up to some of the calls that are allowed. */
     void open(int calls) {
-        if (board.members == 0) {
+        if (state.members == 0) {
             oracle.waveEnded();
         }
         planner.openWave();
         follow();
         int left = calls;
-        for (String host : List.copyOf(board.carriers.keySet())) {
+        for (String host : List.copyOf(state.carriers.keySet())) {
             if (mayCall(host) && left-- > 0) {
                 call(host);
             }
@@ -262,12 +263,12 @@ final class ModelFleet {
     }
 
     private boolean mayCall(String host) {
-        Carrier carrier = board.carriers.get(host);
+        Carrier carrier = state.carriers.get(host);
         if (carrier == null || off.contains(host)) {
             return false;
         }
         boolean isInvited = carrier.invitation() == Invitation.OPEN
-                || (carrier.invitation() == Invitation.SCARCE && board.seats > 0);
+                || (carrier.invitation() == Invitation.SCARCE && state.seats > 0);
         return carrier.stage() == Stage.ADMITTED
                 || (needsCall(host)
                         && (carrier.stage() == Stage.CALLED || (carrier.stage() == Stage.WAITING && isInvited)));
@@ -292,10 +293,10 @@ final class ModelFleet {
 
     /** Lets the time of the wave end, and checks it. */
     void close() {
-        if (board.members > 0) {
+        if (state.members > 0) {
             planner.summon(member -> off.contains(member.path()));
             planner.timeOut();
-            planner.closeWave(board.toCheck().stream().anyMatch(host -> has(device(host), "!")) ? "ill" : null);
+            planner.closeWave(state.targetsToCheck().stream().anyMatch(host -> has(device(host), "!")) ? "ill" : null);
             follow();
         }
     }
@@ -303,7 +304,7 @@ final class ModelFleet {
     /** Runs waves until nothing more happens, and returns the number of calls in each one. */
     List<Integer> run() {
         List<Integer> sizes = new ArrayList<>();
-        while (board.members > 0 || !board.isChosen) {
+        while (state.members > 0 || !state.isChoiceCurrent) {
             if (sizes.size() > 500) {
                 throw new AssertionError("the waves never end");
             }

@@ -114,7 +114,7 @@ class PlannerExplorationTest {
             fleet.run();
             assertThat(fleet.behind()).isEmpty();
             assertThat(List.of(
-                            fleet.board.carriers, fleet.board.halts, fleet.board.batches, fleet.board.proofs.cohorts()))
+                            fleet.state.carriers, fleet.state.halts, fleet.state.batches, fleet.state.proofs.cohorts()))
                     .allMatch(Map::isEmpty);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + history + ": " + e.getMessage(), e);

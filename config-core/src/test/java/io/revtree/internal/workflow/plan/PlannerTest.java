@@ -98,7 +98,7 @@ class PlannerTest {
             fleet.planner.refused(host);
             fleet.planner.settle();
         }
-        assertThat(fleet.board.halts.values()).extracting(Halt::reason).containsExactly("3 targets failed");
+        assertThat(fleet.state.halts.values()).extracting(Halt::reason).containsExactly("3 targets failed");
     }
 
     @Test
@@ -129,7 +129,7 @@ class PlannerTest {
         });
         fleet.run();
         assertThat(fleet.behind()).isEmpty();
-        assertThat(fleet.board.halts).isEmpty();
+        assertThat(fleet.state.halts).isEmpty();
     }
 
     @Test
@@ -149,7 +149,7 @@ class PlannerTest {
         fleet.set(hosts(19, 20), "b", "1");
         fleet.wave();
         fleet.open();
-        assertThat(fleet.board.toCheck()).isEqualTo(hosts(0, 10));
+        assertThat(fleet.state.targetsToCheck()).isEqualTo(hosts(0, 10));
     }
 
     @Test
@@ -158,7 +158,7 @@ class PlannerTest {
         fleet.open();
         fleet.revert();
         assertThat(fleet.behind()).isEmpty();
-        assertThat(fleet.board.members).isZero();
+        assertThat(fleet.state.members).isZero();
     }
 
     @Test
@@ -169,7 +169,7 @@ class PlannerTest {
         fleet.revert();
         fleet.open();
         assertThat(fleet.with(HARMFUL)).isEmpty();
-        assertThat(fleet.board.lastWave).isOne();
+        assertThat(fleet.state.lastWave).isOne();
     }
 
     @Test
@@ -257,7 +257,7 @@ class PlannerTest {
         fleet.wave();
         fleet.open();
         fleet.commit(() -> fleet.tree.remove("h000"));
-        assertThat(fleet.board.toCheck()).containsExactly("h001");
+        assertThat(fleet.state.targetsToCheck()).containsExactly("h001");
     }
 
     @Test
@@ -341,7 +341,7 @@ class PlannerTest {
         fleet.set(ALL, "a", REFUSED);
         fleet.run();
         fleet.planner.skip(1);
-        assertThat(fleet.board.proofs.counts())
+        assertThat(fleet.state.proofs.counts())
                 .containsKey(Change.of(Change.Kind.FIELD, "b", "b", "1").id())
                 .doesNotContainKey(
                         Change.of(Change.Kind.FIELD, "a", "a", REFUSED).id());
@@ -390,7 +390,7 @@ class PlannerTest {
         fleet.switchOff(hosts(0, 2));
         fleet.set(hosts(0, 2), "a", "0");
         fleet.switchOn(CANARY);
-        assertThat(fleet.board.halts.values()).flatMap(Halt::targets).containsExactly("h001");
+        assertThat(fleet.state.halts.values()).flatMap(Halt::targets).containsExactly("h001");
     }
 
     @ParameterizedTest

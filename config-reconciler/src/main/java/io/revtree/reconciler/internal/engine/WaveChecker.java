@@ -52,7 +52,7 @@ final class WaveChecker {
             throw new IllegalStateException(
                     "another instance has stored waves with a check, and this one has none; start it with the same options");
         }
-        List<String> targets = agenda.toCheck();
+        List<String> targets = agenda.targetsToCheck();
         AtomicReference<@Nullable Verdict> verdict = new AtomicReference<>();
         Thread thread = SystemCalls.daemon(
                 () -> {

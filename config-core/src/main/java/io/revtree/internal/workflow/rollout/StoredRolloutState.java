@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.plan.Batch;
-import io.revtree.internal.workflow.plan.Board;
 import io.revtree.internal.workflow.plan.Carrier;
 import io.revtree.internal.workflow.plan.Change;
 import io.revtree.internal.workflow.plan.Failure;
@@ -12,6 +11,7 @@ import io.revtree.internal.workflow.plan.Halt;
 import io.revtree.internal.workflow.plan.LastResult;
 import io.revtree.internal.workflow.plan.Proofs;
 import io.revtree.internal.workflow.plan.Ring;
+import io.revtree.internal.workflow.plan.RolloutState;
 import io.revtree.internal.workflow.state.CallPermit;
 import io.revtree.internal.workflow.state.TargetKeys;
 import io.revtree.internal.workflow.state.TargetTable;
@@ -38,44 +38,46 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Board} of one state of the records. It alone knows the stored rows. An ordinary member of a wave edits none of them: the
- * permit of its target tells how far it has come. Only reads are thread-safe.
+ * The mapping between a {@link RolloutState} and its rows in one state of the records. Only reads are thread-safe.
+ *
+ * <p>An ordinary member of a wave keeps the row of a waiting carrier, so that a large wave needs few writes. Its stage
+ * follows from the {@link CallPermit} in the pending row of its target: admitted, called, or applied once that row is gone.
  */
-public final class StoredBoard {
+public final class StoredRolloutState {
 
     private final TargetTable targets;
     private final TableMap<String, Carrier, CarrierRow> carriers;
     private final TableMap<Long, Halt, HaltRow> halts;
     private final TableMap<Long, Batch, BatchRow> batches;
     private final TableMap<Long, Proofs.Cohort, ProofRow> proofs;
-    private final Board board;
-    private List<String> moved = new ArrayList<>();
-    private final LastResult<List<ChangeRow>> encoded = new LastResult<>(StoredBoard::rows);
+    private final RolloutState state;
+    private List<String> restaged = new ArrayList<>();
+    private final LastResult<List<ChangeRow>> encoded = new LastResult<>(StoredRolloutState::rows);
 
     /** The last list of changes that was decoded. Neighbours mostly share it, which saves memory and comparisons. */
     private volatile Map.Entry<List<ChangeRow>, List<Change>> recent = Map.entry(List.of(), List.of());
 
     /** @param targets the table that the same transaction edits */
-    public StoredBoard(Tree tree, Header.Builder header, TargetTable targets) {
+    public StoredRolloutState(Tree tree, Header.Builder header, TargetTable targets) {
         TargetTable unedited = new TargetTable(tree, header);
         this.targets = targets;
         Plan plan = header.getStaging().getPlan();
         carriers = new TableMap<>(
                 new SideTable<>(tree, Header.CARRIERS_FIELD_NUMBER, CarrierRow.class),
                 new TableMap.Codec<>(
-                        TargetKeys::key, StoredBoard::path, this::carrier, (path, carrier) -> row(carrier)),
-                stored -> plan.getMembers() == 0 ? stored : implied(stored, unedited, plan.getLastWave()),
+                        TargetKeys::key, StoredRolloutState::path, this::carrier, (path, carrier) -> row(carrier)),
+                stored -> plan.getMembers() == 0 ? stored : withStageFromPermit(stored, unedited, plan.getLastWave()),
                 this::noteStage);
         halts = numbered(
                 new SideTable<>(tree, Header.HALTS_FIELD_NUMBER, HaltRow.class),
                 HaltRow::getKey,
                 this::halt,
-                StoredBoard::haltRow);
+                StoredRolloutState::haltRow);
         batches = numbered(
                 new SideTable<>(tree, Header.BATCHES_FIELD_NUMBER, BatchRow.class),
                 BatchRow::getKey,
-                StoredBoard::batch,
-                StoredBoard::batchRow);
+                StoredRolloutState::batch,
+                StoredRolloutState::batchRow);
         proofs = numbered(
                 new SideTable<>(tree, Header.PROOFS_FIELD_NUMBER, ProofRow.class),
                 ProofRow::getKey,
@@ -85,14 +87,14 @@ public final class StoredBoard {
                         .addAllIds(new TreeSet<>(cohort.keys()))
                         .addAllTargets(cohort.targets())
                         .build());
-        board = new Board(carriers, halts, batches, new Proofs(proofs));
-        board.lastBatch = header.getStaging().getCount();
-        board.lastWave = plan.getLastWave();
-        board.lastHalt = plan.getLastHalt();
-        board.members = plan.getMembers();
-        board.summoned = plan.getSummoned();
-        board.seats = plan.getSeats();
-        board.isChosen = plan.getIsChosen();
+        state = new RolloutState(carriers, halts, batches, new Proofs(proofs));
+        state.lastBatch = header.getStaging().getCount();
+        state.lastWave = plan.getLastWave();
+        state.lastHalt = plan.getLastHalt();
+        state.members = plan.getMembers();
+        state.summoned = plan.getSummoned();
+        state.seats = plan.getSeats();
+        state.isChoiceCurrent = plan.getIsChosen();
     }
 
     private static <V, M extends Message> TableMap<Long, V, M> numbered(
@@ -109,25 +111,25 @@ public final class StoredBoard {
                 (old, value) -> {});
     }
 
-    public Board board() {
-        return board;
+    public RolloutState rolloutState() {
+        return state;
     }
 
     /** Takes the decoded carriers of the transaction that has written this state, so that a choice need not read them again. */
-    public void inherit(StoredBoard writer) {
-        carriers.inherit(writer.carriers);
+    public void takeDecoded(StoredRolloutState writer) {
+        carriers.takeDecoded(writer.carriers);
     }
 
     private void noteStage(@Nullable Carrier old, Carrier next) {
         if (old == null ? next.isFree() : old.stage() != next.stage() || old.invitation() != next.invitation()) {
-            moved.add(next.path());
+            restaged.add(next.path());
         }
     }
 
     /** Returns the paths of the carriers that have got another stage or invitation since the last call. */
-    public List<String> takeMoved() {
-        List<String> taken = moved;
-        moved = new ArrayList<>();
+    public List<String> takeRestaged() {
+        List<String> taken = restaged;
+        restaged = new ArrayList<>();
         return taken;
     }
 
@@ -146,23 +148,24 @@ public final class StoredBoard {
         }
     }
 
-    /** Copies the numbers of the board into a header that has a plan. */
+    /** Copies the counters of the roll-outs into a header that has a plan. */
     public void writeTo(Header.Builder header) {
         header.getStagingBuilder()
-                .setCount(board.lastBatch)
+                .setCount(state.lastBatch)
                 .getPlanBuilder()
-                .setLastWave(board.lastWave)
-                .setLastHalt(board.lastHalt)
-                .setMembers(board.members)
-                .setSummoned(board.summoned)
-                .setSeats(board.seats)
-                .setIsChosen(board.isChosen);
+                .setLastWave(state.lastWave)
+                .setLastHalt(state.lastHalt)
+                .setMembers(state.members)
+                .setSummoned(state.summoned)
+                .setSeats(state.seats)
+                .setIsChosen(state.isChoiceCurrent);
     }
 
+    /** Returns a tree with the edited rows. */
     public Tree writeTo(Tree tree) {
         return carriers.writeTo(
                 halts.writeTo(batches.writeTo(proofs.writeTo(tree))),
-                stored -> board.members == 0 ? stored : implied(stored, targets, board.lastWave));
+                stored -> state.members == 0 ? stored : withStageFromPermit(stored, targets, state.lastWave));
     }
 
     private static String path(CarrierRow row) {
@@ -189,8 +192,11 @@ public final class StoredBoard {
                 row.getTurn());
     }
 
-    /** Returns the carrier that a row stands for while a wave is open. In a move, the permit may be that of a partner. */
-    private static Carrier implied(Carrier stored, TargetTable permits, long wave) {
+    /**
+     * Returns the carrier that a row stands for while a wave is open. The row alone counts for a carrier that is touched or free, and for a
+     * part of a move, whose permit may be that of another path.
+     */
+    private static Carrier withStageFromPermit(Carrier stored, TargetTable permits, long wave) {
         CallPermit permit =
                 stored.isTouched() || stored.isFree() || !stored.load().unit().isEmpty()
                         ? CallPermit.HELD
@@ -237,7 +243,7 @@ public final class StoredBoard {
         }
         var last = recent;
         if (!last.getKey().equals(rows)) {
-            last = Map.entry(rows, rows.stream().map(StoredBoard::change).toList());
+            last = Map.entry(rows, rows.stream().map(StoredRolloutState::change).toList());
             recent = last;
         }
         return last.getValue();

@@ -11,12 +11,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole state of a reconciler's roll-outs. Its maps may be views of stored tables. The {@link Planner} edits it.
- * Not thread-safe.
+ * The whole state of a reconciler's roll-outs, which the {@link Planner} edits. Its maps may be views of stored tables. Not thread-safe.
+ *
+ * <p>A {@link Carrier} is a target with changes that have not passed a wave, and a <i>member</i> is a carrier in the open wave. A choice of
+ * the next wave reads all carriers, so {@link #put} keeps counts and notes whether another choice is needed.
  */
-public final class Board {
+public final class RolloutState {
 
+    /** The carriers by their paths. The planner edits them through {@link #put}. */
     public final Map<String, Carrier> carriers;
+
     public final Map<Long, Halt> halts;
     public final Map<Long, Batch> batches;
     public final Proofs proofs;
@@ -32,27 +36,29 @@ public final class Board {
     /** The size of the open wave; 0 if none is open. */
     public long members;
 
+    /** The number of members whose agents must show another sign of life before the wave ends. */
     public long summoned;
 
-    /** The number of calls that scarce invitations still allow. */
+    /** The number of calls that remain for all carriers with a {@linkplain Invitation#SCARCE scarce} invitation together. */
     public long seats;
 
-    /** True while nothing has happened that could change the last choice. */
-    public boolean isChosen;
+    /** True while nothing has happened that could change the last choice of a wave, so that no new one is needed. */
+    public boolean isChoiceCurrent;
 
     /** True from an edit that may have taken the last carrier from a halt or a member, until {@link Planner#settle}. */
     boolean needsReview;
 
+    /** The cached result of {@link #staged()}. */
     private volatile @Nullable List<Carrier> staged;
 
-    public Board(Map<String, Carrier> carriers, Map<Long, Halt> halts, Map<Long, Batch> batches, Proofs proofs) {
+    public RolloutState(Map<String, Carrier> carriers, Map<Long, Halt> halts, Map<Long, Batch> batches, Proofs proofs) {
         this.carriers = carriers;
         this.halts = halts;
         this.batches = batches;
         this.proofs = proofs;
     }
 
-    /** Returns the carriers that need a wave. Later edits do not show in the list. */
+    /** Returns the carriers that need a wave, which are all but the free ones. Later edits do not show in the list. */
     public List<Carrier> staged() {
         List<Carrier> known = staged;
         if (known == null) {
@@ -64,30 +70,32 @@ public final class Board {
         return known;
     }
 
+    /** Returns the members of the open wave. */
     List<Carrier> wave() {
         return members == 0
                 ? List.of()
                 : staged().stream().filter(Carrier::isMember).toList();
     }
 
+    /** Returns the {@linkplain Change#sizedKeys keys} of all changes that still need a wave. */
     Set<Long> carriedKeys() {
         Set<Long> keys = new HashSet<>();
         LastResult.forEachRun(staged(), Carrier::changes, (changes, count) -> keys.addAll(Change.sizedKeys(changes)));
         return keys;
     }
 
-    /** Returns the applied members, and the sound targets that have passed with their changes; sorted. */
-    public List<String> toCheck() {
+    /** Returns the sorted paths that the check of a wave gets: its applied members, and healthy targets that have passed their changes. */
+    public List<String> targetsToCheck() {
         List<Carrier> applied = wave().stream()
                 .filter(member -> member.stage() == Stage.APPLIED)
                 .toList();
         Set<Long> keys = new HashSet<>();
         LastResult.forEachRun(applied, Carrier::sent, (sent, count) -> keys.addAll(Change.keys(sent)));
-        Stream<String> sound = proofs.targetsWith(keys).filter(path -> {
+        Stream<String> healthy = proofs.targetsWith(keys).filter(path -> {
             Carrier carrier = carriers.get(path);
             return carrier == null || !(carrier.isTouched() || carrier.isAbsent() || carrier.isRemoved());
         });
-        return Stream.concat(applied.stream().map(Carrier::path), sound)
+        return Stream.concat(applied.stream().map(Carrier::path), healthy)
                 .sorted()
                 .toList();
     }
@@ -110,23 +118,27 @@ public final class Board {
         } else {
             carriers.put(path, next);
         }
-        isChosen = isChosen && Objects.equals(asChosen(old), asChosen(next));
+        isChoiceCurrent = isChoiceCurrent && Objects.equals(asSeenByChoice(old), asSeenByChoice(next));
         needsReview = needsReview || (old != null && mayEndHaltOrTrial(old, next));
     }
 
+    /** Returns whether an edit changes a failed target of a halt, or takes a change away that is on trial or halted. */
     private boolean mayEndHaltOrTrial(Carrier old, @Nullable Carrier next) {
-        if (old.failure() != null
-                && (next == null || !Objects.equals(asChosen(old), asChosen(next)))
+        boolean altersFailed =
+                old.failure() != null && (next == null || !Objects.equals(asSeenByChoice(old), asSeenByChoice(next)));
+        if (altersFailed
                 && halts.values().stream().anyMatch(halt -> halt.targets().contains(old.path()))) {
             return true;
         }
         boolean losesChange = !old.isFree() && (next == null || next.isFree() || !next.carriesAll(old.changes()));
         return losesChange
-                && (old.isOnTrial()
-                        || halts.values().stream()
-                                .anyMatch(halt -> old.changes().stream()
-                                        .anyMatch(change -> halt.changes().containsKey(change.id())
-                                                || halt.places().contains(change.place()))));
+                && (old.isOnTrial() || halts.values().stream().anyMatch(halt -> concerns(halt, old.changes())));
+    }
+
+    private static boolean concerns(Halt halt, List<Change> changes) {
+        return changes.stream()
+                .anyMatch(change ->
+                        halt.changes().containsKey(change.id()) || halt.places().contains(change.place()));
     }
 
     private void count(@Nullable Carrier carrier, int sign) {
@@ -134,8 +146,11 @@ public final class Board {
         summoned += carrier != null && carrier.stage() == Stage.SUMMONED ? sign : 0;
     }
 
-    /** A choice reads all carriers, so the endless calls for a dead device, and those of a large rollback, must not need new ones. */
-    private static @Nullable Carrier asChosen(@Nullable Carrier carrier) {
+    /**
+     * Returns a carrier without the details that a choice ignores; null if a choice ignores all of it. The repeated calls for an absent
+     * device, and the free calls of a large rollback, then cause no new choices.
+     */
+    private static @Nullable Carrier asSeenByChoice(@Nullable Carrier carrier) {
         if (carrier == null || (carrier.isFree() && carrier.withdrawn().isEmpty())) {
             return null;
         }
