@@ -758,7 +758,7 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
      * @return the reconcilers
      */
     public Reconcilers reconcilers() {
-        return parts.ledgers();
+        return reconcilers(Region.ALL);
     }
 
     RootParts parts() {

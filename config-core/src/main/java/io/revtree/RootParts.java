@@ -9,6 +9,7 @@ import io.revtree.internal.history.watch.BranchWatchers;
 import io.revtree.internal.workflow.apply.StoredFolders;
 import io.revtree.internal.workflow.deadline.Deadlines;
 import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.LedgerWorkflow;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.proposal.ProposalRecords;
@@ -37,7 +38,8 @@ record RootParts(
         Ledgers ledgers = new Ledgers(repository, branches, views);
         StoredFolders folders = new StoredFolders(repository);
         // Deadlines come last, since their records copy the errors of reconcilers.
-        List<Workflow> workflows = new ArrayList<>(List.of(proposals, folders, ledgers));
+        List<Workflow> workflows =
+                new ArrayList<>(List.of(proposals, folders, new LedgerWorkflow(repository, ledgers)));
         Deadlines deadlines = new Deadlines(repository, index, branches, ledgers, List.copyOf(workflows));
         workflows.add(deadlines);
         branches.guardWrites(List.copyOf(workflows));

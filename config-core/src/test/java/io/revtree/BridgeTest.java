@@ -111,13 +111,13 @@ class BridgeTest {
                 .collect(Collectors.toSet());
         Set<String> implementations = SOURCES.stream()
                 .filter(source -> !source.text().startsWith("package io.revtree;")
-                        && source.find(" " + source.name() + " implements ([^{]*)")
+                        && source.find(" " + source.name() + "(?:\\([^)]*\\))?\\s+implements ([^{]*)")
                                 .flatMap(Pattern.compile("\\W+")::splitAsStream)
                                 .anyMatch(released::contains))
                 .map(MainSource::name)
                 .collect(Collectors.toSet());
 
-        assertThat(implementations).contains("Ledgers", "NestedValue");
+        assertThat(implementations).contains("VisibleReconcilers", "NestedValue");
         assertThat(SOURCES.stream()
                         .flatMap(source -> Stream.concat(
                                         source.find("\\((\\w+)\\)\\s+\\w"), source.find("instanceof (\\w+)"))

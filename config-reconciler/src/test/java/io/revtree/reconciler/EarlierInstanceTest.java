@@ -10,8 +10,8 @@ import io.revtree.EarlierLibrary;
 import io.revtree.Retention;
 import io.revtree.Rounds;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.call.AgentStatement;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.StatementCheck;
 import io.revtree.status.Deadline;
 import io.revtree.status.Rollout;
@@ -120,7 +120,7 @@ class EarlierInstanceTest extends Campuses {
         ConfigRoot root = create(1);
         push(root).registerForAgents(List.of(), false);
         var foreign = new AgentStatement(Long.MAX_VALUE, "0".repeat(64), "", "", false, false, 0);
-        Objects.requireNonNull(((Ledgers) root.reconcilers()).forAgents("push"))
+        Objects.requireNonNull(Bridge.CORE.ledgerForAgents(root, "push"))
                 .edit(
                         false,
                         edit -> edit.agents()

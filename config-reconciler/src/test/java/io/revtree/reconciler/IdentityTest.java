@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
@@ -139,7 +139,7 @@ class IdentityTest extends Campuses {
     }
 
     private static Ledger register(ConfigRoot root, RolloutPolicy policy) {
-        return ((Ledgers) root.reconcilers()).register("push", SWITCHES, "main", Switch.class, policy, null);
+        return Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, policy, null);
     }
 
     /** A driver that wipes at every removal, also that of a move. Each step is followed by a comparison of status and devices. */

@@ -1,5 +1,6 @@
 package io.revtree.reconciler;
 
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
@@ -52,8 +53,7 @@ public final class LedgerScript implements LongFunction<List<String>> {
                                 .addSites(Site.newBuilder().setName("a"))
                                 .build())) {
             boolean hasAgents = seed % 4 == 1;
-            Ledger ledger = ((Ledgers) root.reconcilers())
-                    .register(
+            Ledger ledger = Bridge.CORE.register(root, 
                             PUSH,
                             "/sites/*/switches/*",
                             "main",

@@ -10,9 +10,9 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.Deadline;
 import io.revtree.status.TargetStatus.State;
@@ -359,8 +359,7 @@ class MovedTargetsTest extends Campuses {
     @CsvSource({"true, APPLIED", "false, DUE"})
     void aSecondRemovalRepeatsTheAdditionsSinceTheFirstUnlessTheNodeWasAppliedBetween(boolean succeeds, State earlier) {
         running.close();
-        Ledger ledger = ((Ledgers) root.reconcilers())
-                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+        Ledger ledger = Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
         commit(root, "-m");
         end(ledger, begin(ledger, "m"), false);
         setVlan(root, "a", 1);
@@ -395,8 +394,7 @@ class MovedTargetsTest extends Campuses {
     @Test
     void aNodeThatReturnsToAQueuedRemovalWaitsForTheOtherRemovals() {
         running.close();
-        Ledger ledger = ((Ledgers) root.reconcilers())
-                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+        Ledger ledger = Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
         DueQueue queue = new DueQueue(1, ledger.clock(), Campuses.withBackoff(HANG, HANG));
         commit(root, "+a");
         ledger.edit(false, edit -> edit.begin(List.of(path("a")), HANG).forEach(edit::abandoned));

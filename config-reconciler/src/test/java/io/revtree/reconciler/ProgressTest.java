@@ -15,6 +15,7 @@ import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.ledger.VisibleReconcilers;
 import io.revtree.internal.workflow.report.Progress;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -33,7 +34,7 @@ class ProgressTest extends Campuses {
     private static final Progress APPLIED = new Progress(true, true, null, null);
 
     private final ConfigRoot root = create(3);
-    private final Ledgers ledgers = (Ledgers) root.reconcilers();
+    private final Ledgers ledgers = ((VisibleReconcilers) root.reconcilers()).ledgers();
     private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
 
     @BeforeEach
@@ -206,7 +207,7 @@ class ProgressTest extends Campuses {
     void aForgottenReconcilerLeavesTheCommitToItsDeadline() {
         CommitObject commit = vlan("s0", 2);
 
-        ledgers.forget("push");
+        root.reconcilers().forget("push");
 
         assertThat(progress(commit)).isEqualTo(NONE_DUE);
     }
@@ -224,8 +225,9 @@ class ProgressTest extends Campuses {
     }
 
     private Ledgers ledgersOf(KvStore other) {
-        return (Ledgers)
-                closing(ConfigRoot.load(other, Campus.getDefaultInstance())).reconcilers();
+        return ((VisibleReconcilers) closing(ConfigRoot.load(other, Campus.getDefaultInstance()))
+                        .reconcilers())
+                .ledgers();
     }
 
     private Progress progress(CommitObject commit) {

@@ -2,6 +2,7 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
@@ -131,8 +132,7 @@ class RandomMovesTest extends Campuses {
         Run(ConfigRoot root, boolean wipesOnMove, String waves) {
             this.root = root;
             this.branch = root.branch(SERVED, "main");
-            this.ledger = ((Ledgers) root.reconcilers())
-                    .register("push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
+            this.ledger = Bridge.CORE.register(root, "push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
             this.wipesOnMove = wipesOnMove;
         }
 

@@ -9,7 +9,7 @@ import io.revtree.Retention;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
@@ -203,8 +203,8 @@ class TakingBackTest extends Campuses {
     }
 
     private void assertThatNoCallCanBegin(ConfigRoot root) {
-        var unused = ((Ledgers) root.reconcilers())
-                .register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null)
+        var unused = Bridge.CORE
+                .register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null)
                 .edit(
                         false,
                         edit -> assertThat(edit.begin(List.of(path("s0")), HANG))

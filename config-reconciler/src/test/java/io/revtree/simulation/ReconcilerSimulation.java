@@ -7,8 +7,8 @@ import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.Retention;
 import io.revtree.Schema;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.refs.RefProtos.Lease;
@@ -125,8 +125,8 @@ final class ReconcilerSimulation {
         SimulatedProcess process = new SimulatedProcess("conductor", scheduler, 0);
         Faults none = new Faults(scheduler, trace, new CurrentRates(FaultRates.NONE), process);
         ConfigRoot root = open(process, new SimulatedStore(state, scheduler, none));
-        var unused = ((Ledgers) root.reconcilers())
-                .register(NAME, Network.PATTERN, root.name(), LogicalDevice.class, RolloutPolicy.STORED, null);
+        var unused = Bridge.CORE.register(
+                root, NAME, Network.PATTERN, root.name(), LogicalDevice.class, RolloutPolicy.STORED, null);
         List<Device> devices = Network.DEVICES.stream()
                 .map(path -> new Device(path, plan.fences(), plan.timeout().toNanos(), scheduler))
                 .toList();

@@ -12,7 +12,6 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.examples.access.Device;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.http.HttpResponses;
@@ -187,8 +186,15 @@ class OpenApiTest {
         network.root.update(
                 "/devices/olt-01",
                 Device.newBuilder().setId("olt-01").setVlan(10).build());
-        ((Ledgers) network.root.reconcilers())
-                .register("push", "/devices/*", "main", Device.class, RolloutPolicy.STORED.withWaves("1"), null)
+        Bridge.CORE
+                .register(
+                        network.root,
+                        "push",
+                        "/devices/*",
+                        "main",
+                        Device.class,
+                        RolloutPolicy.STORED.withWaves("1"),
+                        null)
                 .edit(true, LedgerEdit::advanceRollouts);
     }
 
