@@ -76,15 +76,15 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
                 .setAuthor(view.permit().caller().name())
                 .setText(text)
                 .setChange(changeId)
-                .setHead(ProposalView.text(view.head()))
-                .setBase(isWithinBranch() ? ProposalView.text(view.base()) : "")
+                .setHead(StoredProposals.text(view.diff().head()))
+                .setBase(isWithinBranch() ? StoredProposals.text(view.diff().base()) : "")
                 .build();
         return shown(root.proposalRecords().comments().add(view.entry(), comment));
     }
 
     /** The merge can reach further than the branch, such as to heirs that the target has gained since. */
     private boolean isWithinBranch() {
-        return paths(view.change(root)).containsAll(paths(change));
+        return paths(view.diff().forRights(root)).containsAll(paths(change));
     }
 
     private static Set<ConfigPath> paths(Change some) {
@@ -95,11 +95,12 @@ record Discussion(ConfigRoot root, ProposalView view, Change change, String chan
 
     private Comment shown(StoredComment stored) {
         String about = stored.getChange();
-        boolean isCurrent =
-                changeId.isEmpty() ? stored.getHead().equals(ProposalView.text(view.head())) : about.equals(changeId);
+        boolean isCurrent = changeId.isEmpty()
+                ? stored.getHead().equals(StoredProposals.text(view.diff().head()))
+                : about.equals(changeId);
         return new Comment(
                 stored.getAuthor(),
-                ProposalView.instant(stored.getTime()),
+                StoredProposals.instant(stored.getTime()),
                 about.isEmpty() ? null : ChangeId.parse(about),
                 !isCurrent,
                 stored.getText());

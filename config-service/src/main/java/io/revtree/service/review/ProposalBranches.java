@@ -23,9 +23,9 @@ public final class ProposalBranches {
     }
 
     private static boolean hasPartIn(ConfigRoot root, Permit permit, Entry entry) {
-        ProposalView view = ProposalView.of(root, permit, entry);
+        ProposalDiff current = ProposalDiff.of(root, entry);
         CommitGuard.Change change =
-                (view.head() == null ? ProposalView.asProposed(root, permit, entry) : view).change(root);
+                (current.head() == null ? ProposalDiff.asProposed(root, entry) : current).forRights(root);
         boolean writesAll = !change.changesSchema()
                 && change.firstChange(Region.ALL, Region.NONE) != null
                 && change.firstChange(Region.ALL, permit.writable(entry.getInto())) == null;

@@ -72,7 +72,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         Entry.Builder entry = entry(into, deadline);
         CommitId head = root.branch(branch).refresh().commit().id();
         CommitId base =
-                ProposalView.mergeBase(root, head, root.branch(into).refresh().commit());
+                ProposalDiff.mergeBase(root, head, root.branch(into).refresh().commit());
         if (head.equals(base)) {
             throw RequestException.unfit(
                     "branch '" + branch + "' has no commit that branch '" + into + "' lacks; commit the change first");
@@ -83,10 +83,10 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                     && each.getBranch().equals(branch)
                     && each.getInto().equals(into)) {
                 if (isOpenLike(each, entry.build())
-                        && ProposalView.of(root, permit, each).head() != null) {
+                        && ProposalDiff.of(root, each).head() != null) {
                     return shown(each);
                 }
-                throw ProposalView.conflict("your proposal " + each.getId() + " of branch '" + branch
+                throw StoredProposals.conflict("your proposal " + each.getId() + " of branch '" + branch
                         + "' is open, and follows that branch; reject it to propose anew");
             }
         }
@@ -94,7 +94,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 .setTitle(title)
                 .setBranch(branch)
                 .setHead(head.toString())
-                .setBase(ProposalView.text(base));
+                .setBase(StoredProposals.text(base));
         return shown(root.proposalRecords().add(entry.build()));
     }
 
@@ -170,7 +170,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
                 .filter(each -> isOpenLike(each, wanted))
                 .map(each -> ProposalView.of(root, permit, each))
                 // A trial merge walks history, so proposals of other nodes are ruled out first.
-                .filter(view -> paths.isEmpty() || view.changesAnyOf(paths))
+                .filter(view -> paths.isEmpty() || view.diff().changesAnyOf(paths))
                 .filter(view -> view.isAllReadable() && new TrialMerge(root, options, filter, view).makes(change))
                 .map(ProposalView::entry)
                 .findFirst()
@@ -182,7 +182,7 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
         return entry.getState() == Entry.State.OPEN
                 && Approvers.isProposer(permit.caller(), entry)
                 && entry.getInto().equals(wanted.getInto())
-                && Objects.equals(ProposalView.deadline(entry), ProposalView.deadline(wanted));
+                && Objects.equals(StoredProposals.deadline(entry), StoredProposals.deadline(wanted));
     }
 
     /** Creates the branch of a draft, and writes to it. */
@@ -246,6 +246,6 @@ public record ProposalOpener(ConfigRoot root, Permit permit) {
 
     /** The proposer knows all of such a proposal, so its change is not read. */
     private Proposal shown(Entry entry) {
-        return new ProposalView(permit, entry, null, null, null).proposal();
+        return new ProposalView(permit, entry, ProposalDiff.UNKNOWN).proposal();
     }
 }

@@ -82,9 +82,10 @@ public final class RootProposals implements Proposals {
         List<ProposalView> views = records.list().stream()
                 .filter(entry -> hasEnded || entry.getState() == Entry.State.OPEN)
                 .sorted(Comparator.comparingLong(Entry::getId).reversed())
-                .map(entry ->
-                        place == null ? ProposalView.brief(root, permit, entry) : ProposalView.of(root, permit, entry))
-                .filter(view -> place == null ? view.exists() : view.changesWithin(filter, place))
+                .map(entry -> place == null
+                        ? ProposalView.forList(root, permit, entry)
+                        : ProposalView.of(root, permit, entry))
+                .filter(view -> place == null ? view.isVisible() : view.diff().changesWithin(filter, place))
                 .toList();
         return hasStatus
                 ? withStatus(views)
@@ -185,15 +186,15 @@ public final class RootProposals implements Proposals {
         Entry ending = Entry.newBuilder()
                 .setEndedBy(permit.caller().name())
                 .setReason(words)
-                .setHead(ProposalView.text(view.head()))
-                .setBase(ProposalView.text(view.base()))
+                .setHead(StoredProposals.text(view.diff().head()))
+                .setBase(StoredProposals.text(view.diff().base()))
                 .build();
         Entry ended = present(id, records.reject(view.entry(), ending));
         if (ended.getState() != Entry.State.REJECTED) {
-            throw ProposalView.ended(ended);
+            throw StoredProposals.alreadyEnded(ended);
         }
         audit("rejection", ended, Map.of());
-        return view.after(ended).proposal();
+        return view.withEntry(ended).proposal();
     }
 
     @Override
@@ -210,7 +211,7 @@ public final class RootProposals implements Proposals {
             if (now == null || now.getState() == Entry.State.OPEN) {
                 throw e;
             }
-            return landAgain(view.after(now), expect);
+            return landAgain(view.withEntry(now), expect);
         }
     }
 
@@ -218,10 +219,10 @@ public final class RootProposals implements Proposals {
         Entry entry = view.entry();
         TrialMerge trial = trial(view);
         trial.checkLanding(expect);
-        CommitId head = Objects.requireNonNull(view.head());
+        CommitId head = Objects.requireNonNull(view.diff().head());
         Landing facts = Landing.newBuilder()
                 .setHead(head.toString())
-                .setBase(ProposalView.text(trial.base()))
+                .setBase(StoredProposals.text(trial.base()))
                 .setChange(trial.changeId().toString())
                 .addAllApprovers(trial.approverNames())
                 .build();
@@ -229,11 +230,11 @@ public final class RootProposals implements Proposals {
                 .with(CommitOptions.standard().message(message(entry, facts)))
                 .prepareAnnouncedMerge(head.toString(), commit -> {
                     if (!records.announce(entry, commit, facts)) {
-                        throw ProposalView.conflict("proposal " + entry.getId() + " has just ended");
+                        throw StoredProposals.conflict("proposal " + entry.getId() + " has just ended");
                     }
                 });
         WriteOptions how = new WriteOptions(null, false, null, Choices.NONE, changesMax, null)
-                .confirming(ProposalView.deadline(entry));
+                .confirming(StoredProposals.deadline(entry));
         Outcome outcome = trial.results().of(() -> submitter.submit(entry.getInto(), head, merge, how));
         Commit commit = Objects.requireNonNull(outcome.commit(), "the expected change is not empty");
         audit(
@@ -249,7 +250,7 @@ public final class RootProposals implements Proposals {
                 .setEndedBy(commit.author())
                 .setCommit(commit.id().toString())
                 .build();
-        return outcome.of(view.after(landed).proposal());
+        return outcome.of(view.withEntry(landed).proposal());
     }
 
     /** Records a landing. The commit must not appear to fail if that is left to a later request. */
@@ -276,17 +277,17 @@ public final class RootProposals implements Proposals {
     private Outcome landAgain(ProposalView view, @Nullable ChangeId expect) {
         Entry entry = view.entry();
         if (entry.getState() == Entry.State.REJECTED) {
-            throw ProposalView.ended(entry);
+            throw StoredProposals.alreadyEnded(entry);
         } else if (expect != null && !expect.toString().equals(entry.getChange())) {
-            throw ProposalView.conflict("proposal " + entry.getId() + " has landed with the change " + entry.getChange()
-                    + ", which is not the expected one; look at its commit " + entry.getCommit());
+            throw StoredProposals.conflict("proposal " + entry.getId() + " has landed with the change "
+                    + entry.getChange() + ", which is not the expected one; look at its commit " + entry.getCommit());
         }
         DeadlineStatus status = entry.getWithin() == 0 ? null : deadlineOf(entry.getCommit());
         DeadlineStatus.State state = status == null ? null : status.state();
         if (ProposalRecords.isRolledBack(entry)
                 || state == DeadlineStatus.State.TAKING_BACK
                 || state == DeadlineStatus.State.TAKEN_BACK) {
-            throw ProposalView.conflict("proposal " + entry.getId()
+            throw StoredProposals.conflict("proposal " + entry.getId()
                     + " has landed, and its commit was taken back; propose the change again");
         }
         // A caller who has lost the first answer must still learn that the commit needs a confirmation.
@@ -306,7 +307,7 @@ public final class RootProposals implements Proposals {
     private ProposalView view(long id) {
         ProposalOpener.checkFormat(root);
         ProposalView view = ProposalView.of(root, permit, present(id, records.find(id)));
-        if (!view.exists()) {
+        if (!view.isVisible()) {
             throw absent(id);
         }
         return view;
@@ -330,7 +331,7 @@ public final class RootProposals implements Proposals {
 
     private static void checkOpen(Entry entry) {
         if (entry.getState() != Entry.State.OPEN) {
-            throw ProposalView.ended(entry);
+            throw StoredProposals.alreadyEnded(entry);
         }
     }
 

@@ -83,7 +83,7 @@ final class TrialMerge {
         this.view = view;
         this.reach = new ReachProbe(root, filter);
         this.entry = view.entry();
-        CommitId head = view.head();
+        CommitId head = view.diff().head();
         Commit target = root.findBranch(entry.getInto());
         this.results = new WriteResults(
                 filter, target == null ? root.head() : root.at(target.id().toString()));
@@ -91,16 +91,17 @@ final class TrialMerge {
         if (head == null || target == null) {
             this.base = null;
             this.commits = ProposedCommits.UNKNOWN;
-            obstacle = ProposalView.conflict("branch '"
+            obstacle = StoredProposals.conflict("branch '"
                     + (head == null ? entry.getBranch() : entry.getInto())
                     + "' does not exist any more" + (head == null ? ", or lacks the proposed commit" : "")
                     + "; bring it back, or reject the proposal");
         } else {
-            this.base = ProposalView.mergeBase(root, head, target);
+            this.base = ProposalDiff.mergeBase(root, head, target);
             this.commits = root.proposalRecords().commits(head, target.id());
             obstacle = run(head, seen);
         }
-        this.change = Objects.requireNonNullElseGet(seen.get(), () -> view.change(root));
+        this.change =
+                Objects.requireNonNullElseGet(seen.get(), () -> view.diff().forRights(root));
         this.approvers = new Approvers(permit, entry, change, preview.changeId(), commits.authors());
     }
 
@@ -117,17 +118,18 @@ final class TrialMerge {
             }
             return e;
         }
-        CommitGuard.Change own = Objects.requireNonNullElseGet(seen.get(), () -> view.change(root));
+        CommitGuard.Change own =
+                Objects.requireNonNullElseGet(seen.get(), () -> view.diff().forRights(root));
         return own.changesSchema() || own.firstChange(Region.ALL, Region.NONE) != null
                 ? null
-                : ProposalView.conflict("branch '" + entry.getInto() + "' has all changes of branch '"
+                : StoredProposals.conflict("branch '" + entry.getInto() + "' has all changes of branch '"
                         + entry.getBranch() + "' already; reject the proposal");
     }
 
     /** Returns the target for the merge. A secret that gets the present key has the same change id for all callers. */
     private ConfigBranch target(CommitGuard guard) {
         CommitOptions merging = permit.limitingKey(options).guardedBy(guard);
-        Deadline deadline = ProposalView.deadline(entry);
+        Deadline deadline = StoredProposals.deadline(entry);
         return root.branch(entry.getInto()).with(deadline == null ? merging : merging.deadline(deadline));
     }
 
@@ -177,7 +179,7 @@ final class TrialMerge {
     /** @param expect the change that the caller has seen; null for any */
     private void checkApproval(@Nullable ChangeId expect) {
         String lack = approvers.whyNot(permit);
-        if (lack != null && view.head() != null) {
+        if (lack != null && view.diff().head() != null) {
             throw RequestException.forbidden(lack);
         }
         checkChange(expect);
@@ -265,12 +267,14 @@ final class TrialMerge {
         boolean hasMerged = preview.changeId() != null || !preview.conflicts().isEmpty();
         return new Review(
                 view.proposal(status()),
-                view.head(),
+                view.diff().head(),
                 base,
-                hasMerged ? reach.addTo(Outcome.previewed(shown(), changesMax)) : view.changes(filter, changesMax),
+                hasMerged
+                        ? reach.addTo(Outcome.previewed(shown(), changesMax))
+                        : view.diff().preview(filter, changesMax),
                 change.firstChange(Region.ALL, permit.readable()) != null,
                 entry.getApprovalsList().stream()
-                        .map(each -> ProposalView.approval(each, approvers.whyVoid(each)))
+                        .map(each -> StoredProposals.approval(each, approvers.whyVoid(each)))
                         .toList(),
                 approvers.missing(),
                 refusal(() -> checkApproval(null)),
