@@ -1,5 +1,6 @@
 package io.revtree.service.table;
 
+import io.revtree.service.value.ValueText;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -74,7 +75,7 @@ public final class Cells {
                         && value.element().isJsonPrimitive()
                         && (isNative || FileForm.hasPlainSpelling(field.getFile()))
                 ? value.codec().nativeForm().element(field, value.value()).getAsString()
-                : FieldAssignment.spelled(value);
+                : ValueText.of(value);
         return !value.isText() && IS_NUMBER.matcher(text).matches() ? text : guarded(text);
     }
 
@@ -103,7 +104,7 @@ public final class Cells {
      * @throws RequestException if the value does not fit, or a spreadsheet has mangled it
      */
     static @Nullable Object read(String cell, TableColumn column, NestedValue place, boolean mayQuote) {
-        String present = place.value() == null ? "" : FieldAssignment.spelled(place);
+        String present = place.value() == null ? "" : ValueText.of(place);
         String shown = unguarded(cell);
         if (shown.equals(present) || shown.equals(stripped(present))) {
             return place.value();

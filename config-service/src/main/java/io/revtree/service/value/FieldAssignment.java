@@ -1,24 +1,21 @@
 package io.revtree.service.value;
 
-import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.internal.proto.json.FieldValues;
-import io.revtree.internal.proto.json.FileForm;
-import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
-import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One argument of the form {@code FIELD=VALUE}. Lists, maps and messages are written as JSON, and single values without quotes.
+ * One argument of the form {@code FIELD=VALUE}, split into its two parts. {@link ValueText} reads the value.
+ *
+ * <p>A mistyped argument can have a secret in any part, so no refusal quotes it if the node's type has secrets.
  *
  * @param written the field as the user wrote it
  * @param path the field
@@ -26,25 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record FieldAssignment(String written, FieldPath path, String value) {
 
-    /** The error for an argument in which the field cannot be told from the value. */
-    private static final String UNQUOTED = "an argument does not have the form FIELD=VALUE, as in vlan=7 or"
+    /** The refusals for a type with secrets, which quote nothing. */
+    private static final String NOT_AN_ASSIGNMENT = "an argument does not have the form FIELD=VALUE, as in vlan=7 or"
             + " routes[name=web].cluster=a; it is not shown, since it may be a secret";
 
-    private static final String MALFORMED =
+    private static final String MALFORMED_PATH =
             "the FIELD of an argument FIELD=VALUE is a malformed field path; write a key with dots as in"
                     + " labels[\"a.b\"], and an element as in routes[name=web].cluster; it is not shown, since it may be a secret";
 
     /** A field path without the characters that suggest a value which has run into it, as in {@code password:x}. */
     private static final Pattern PLAIN_PATH = Pattern.compile("(?:[\\w.@-]++|\\[[^\\]]*+])++");
-
-    private static final Pattern FREE_JSON =
-            Pattern.compile("(?s)[\\[{\"].*|true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?");
-
-    /** A number that would lose its last digit, and may well be a version: 1.10. */
-    private static final Pattern LAST_ZERO = Pattern.compile("-?(0|[1-9]\\d*)\\.\\d*0");
-
-    /** A number with an exponent, which may well be a hash or a password: 84e21. */
-    private static final Pattern LIKE_HEX = Pattern.compile("\\d++[eE]\\d++");
 
     /**
      * Splits an argument for a node of some type.
@@ -56,25 +44,25 @@ public record FieldAssignment(String written, FieldPath path, String value) {
             return split(argument, type, codec);
         } catch (RequestException e) {
             throw codec.hasSecrets(type)
-                    ? new RequestException(e.reason(), argument.indexOf('=') < 1 ? UNQUOTED : MALFORMED)
+                    ? new RequestException(e.reason(), argument.indexOf('=') < 1 ? NOT_AN_ASSIGNMENT : MALFORMED_PATH)
                     : e;
         }
     }
 
     private static FieldAssignment split(String argument, Descriptor type, JsonCodec codec) {
-        int end = argument.indexOf('=');
-        if (end < 1) {
+        int equals = argument.indexOf('=');
+        if (equals < 1) {
             throw notAnAssignment(argument);
         }
-        int dot = dotAfterMap(argument.substring(0, end), type, codec);
-        FieldPath path;
-        if (dot < 0) {
-            end = NodeValues.checked(() -> FieldPath.endIn(argument));
-            path = NodeValues.path(argument.substring(0, end));
-        } else {
-            path = NodeValues.path(argument.substring(0, dot))
-                    .with(new FieldPath.Name(argument.substring(dot + 1, end)));
+        int dot = dotAfterMap(argument.substring(0, equals), type, codec);
+        if (dot >= 0) { // in labels.a.b=1, all between the map and the first = is one key
+            FieldPath entry = NodeValues.path(argument.substring(0, dot))
+                    .with(new FieldPath.Name(argument.substring(dot + 1, equals)));
+            return new FieldAssignment(argument.substring(0, equals), entry, argument.substring(equals + 1));
         }
+        // In routes[name=web].cluster=a, the first = belongs to the path.
+        int end = NodeValues.checked(() -> FieldPath.endIn(argument));
+        FieldPath path = NodeValues.path(argument.substring(0, end));
         if (end == argument.length()) {
             throw notAnAssignment(argument);
         }
@@ -95,33 +83,22 @@ public record FieldAssignment(String written, FieldPath path, String value) {
     }
 
     /**
-     * Returns the refusal of a path that leads nowhere. It does not quote the path if that may be a secret: {@code password= c2VjcmV0IQ==}
-     * has the form of two assignments.
+     * Returns the refusal of a path that leads nowhere, without the path if that may be a secret. With its stray blank,
+     * {@code password= c2VjcmV0IQ==} is two assignments, and the secret is the FIELD of the second.
+     *
+     * @param quoting the refusal that names the path
      */
     RequestException refusal(RequestException quoting, NestedValue node) {
-        boolean isStray = value.isEmpty()
+        Descriptor type = Objects.requireNonNull(node.messageType());
+        boolean mayBeValue = value.isEmpty()
                 || value.equals("=")
                 || !PLAIN_PATH.matcher(written).matches();
-        return isStray && hasSecrets(node)
+        return mayBeValue && node.codec().hasSecrets(type)
                 ? new RequestException(
                         quoting.reason(),
-                        "an argument does not name a field of "
-                                + Objects.requireNonNull(node.messageType()).getFullName()
+                        "an argument does not name a field of " + type.getFullName()
                                 + " before its =; it is not shown, since it may be a secret")
                 : quoting;
-    }
-
-    private static boolean hasSecrets(NestedValue place) {
-        Descriptor type = place.messageType();
-        return place.codec()
-                .hasSecrets(type == null ? Objects.requireNonNull(place.field()).getContainingType() : type);
-    }
-
-    /** Returns the value for a remedy, or a placeholder if it can be or hold a secret. */
-    private String shown(NestedValue place) {
-        FieldDescriptor field = place.field();
-        boolean hasParts = field == null || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-        return place.isSecret() || (hasParts && hasSecrets(place)) ? "…" : value;
     }
 
     /** Returns the field without the value, which may be a secret. */
@@ -164,110 +141,6 @@ public record FieldAssignment(String written, FieldPath path, String value) {
      * @throws RequestException if it does not fit
      */
     public @Nullable Object valueFor(NestedValue place) {
-        try {
-            return place.read(isJson(place) ? JsonSource.ofJson(value) : ParsedValue.of(new JsonPrimitive(value)));
-        } catch (InvalidJsonException e) {
-            refusePathIntoEntry(place);
-            throw RequestException.unfit(written + e.place().replaceFirst("^\\$", "") + ": " + e.problem());
-        }
-    }
-
-    /** Returns a value that is set, in the spelling that {@link #valueFor} reads. */
-    public static String spelled(NestedValue value) {
-        String text = value.text();
-        boolean isMisread = value.isFree()
-                && (text.isBlank()
-                        || text.equals("null")
-                        || FREE_JSON.matcher(text).matches());
-        return isMisread ? value.json() : text;
-    }
-
-    /** Returns whether the value is written as JSON, and refuses one that would be misread. */
-    private boolean isJson(NestedValue place) {
-        if (place.isWholeList()) {
-            refuseSingleElement(Objects.requireNonNull(place.field()), shown(place));
-            return true;
-        }
-        Descriptor type = place.messageType();
-        if (type == null || type.getFullName().equals("google.protobuf.StringValue")) {
-            return false;
-        }
-        if (!type.getFullName().equals("google.protobuf.Value")) {
-            return value.startsWith("{") || value.startsWith("[");
-        }
-        refuseRespelled(place);
-        return isNull() || FREE_JSON.matcher(value).matches();
-    }
-
-    private void refuseSingleElement(FieldDescriptor list, String shown) {
-        if (!list.isMapField() && !value.startsWith("[")) {
-            boolean isText = list.getJavaType() == FieldDescriptor.JavaType.STRING
-                    || !FREE_JSON.matcher(value).matches();
-            String element = isText ? new JsonPrimitive(shown).toString() : shown;
-            throw RequestException.unfit(
-                    written + " is a list; write " + Arguments.quoted(written + "=[" + element + "]")
-                            + " for all of it; [+] appends an element, and [*] finds one");
-        }
-    }
-
-    /** Refuses a number that may be meant as a text. Scripts for schemas without plain_spelling rely on some of these. */
-    private void refuseRespelled(NestedValue place) {
-        NestedValue above = place.above();
-        boolean keepsSpelling = FileForm.hasPlainSpelling(
-                Objects.requireNonNull(nodeOf(place).messageType()).getFile());
-        if (keepsSpelling
-                && LIKE_HEX.matcher(value).matches()
-                && FREE_JSON.matcher(value).matches()) {
-            throw RequestException.unfit(written
-                    + ": the value can be a number or a text; write the exponent with a +, or "
-                    + Arguments.quoted(written + "=\"" + (place.isSecret() ? "…" : value) + "\"") + " for the text");
-        }
-        if ((keepsSpelling || (above != null && above.isFree()))
-                && LAST_ZERO.matcher(value).matches()) {
-            if (place.isSecret()) {
-                throw RequestException.unfit(
-                        written
-                                + ": the value can be a number or a version; write the number without its last zeros, or the text in quotes");
-            }
-            throw RequestException.unfit(written + ": " + value + " can be a number or a version; write "
-                    + new BigDecimal(value).stripTrailingZeros().toPlainString() + " for the number, or "
-                    + Arguments.quoted(written + "=\"" + value + "\"") + " for the text");
-        }
-    }
-
-    private static NestedValue nodeOf(NestedValue place) {
-        NestedValue above = place.above();
-        return above == null ? place : nodeOf(above);
-    }
-
-    /** Refuses a key that was meant as a key and a path into its value, and names the argument that does so. */
-    private void refusePathIntoEntry(NestedValue place) {
-        NestedValue map = place.above();
-        if (map == null || !map.isWholeList() || !place.isEntry() || place.messageType() == null) {
-            return;
-        }
-        FieldPath.Step last = place.path().steps().get(place.path().steps().size() - 1);
-        String key = ((FieldPath.Key) last).key();
-        if (!written.endsWith("." + key)) {
-            return;
-        }
-        String above = written.substring(0, written.length() - key.length() - 1);
-        for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
-            String inEntry = FieldPath.NODE.with(new FieldPath.Key(key.substring(0, dot))) + key.substring(dot);
-            if (leadsInto(map, inEntry) && !(place.isFree() && value.startsWith("{"))) {
-                throw RequestException.unfit(written + ": all that follows " + above
-                        + " is one key; to go on into an entry, write "
-                        + Arguments.quoted(above + inEntry + "=" + shown(place)));
-            }
-        }
-    }
-
-    private static boolean leadsInto(NestedValue map, String path) {
-        try {
-            NestedValue unused = map.toEdit(FieldPath.parse(path));
-            return true;
-        } catch (InvalidPathException e) {
-            return false;
-        }
+        return new ValueText(written, value, place).read();
     }
 }
