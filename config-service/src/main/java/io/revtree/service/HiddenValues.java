@@ -57,7 +57,7 @@ public record HiddenValues(TreeState state, boolean appends) {
 
     /** Returns the values that a node gets from the layers before one, or for null from all. */
     private Stream<Heritage.Offered> offered(String heir, @Nullable String layer) {
-        return Stream.ofNullable(EmptyLists.heritage(state, heir))
+        return Stream.ofNullable(LayerLookup.heritage(state, heir))
                 .flatMap(heritage -> heritage.values().stream()
                         .filter(value -> layer == null
                                 || (!value.isOverridden()
@@ -67,7 +67,7 @@ public record HiddenValues(TreeState state, boolean appends) {
 
     /** The first heirs of a layer stand for all. */
     private Stream<Heritage.Offered> offeredToHeirs(String layer) {
-        return Stream.ofNullable(EmptyLists.canOverride(state, layer) ? state.heirs(layer) : null)
+        return Stream.ofNullable(LayerLookup.canOverride(state, layer) ? state.heirs(layer) : null)
                 .flatMap(heirs -> heirs.all().paths().stream())
                 .flatMap(heir -> offered(heir, layer))
                 .distinct();

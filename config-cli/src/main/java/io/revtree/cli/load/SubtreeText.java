@@ -14,7 +14,7 @@ import io.revtree.cli.terminal.CommandFault;
 import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.JsonSource;
-import io.revtree.service.EmptyLists;
+import io.revtree.service.EmptyListWarnings;
 import io.revtree.service.Outcome;
 import io.revtree.service.TypedPath;
 import io.revtree.service.request.Edit;
@@ -64,7 +64,7 @@ public final class SubtreeText implements ImportInput {
         isMerged = !base.equals(tree.head().commit().id().toString());
         Outcome outcome =
                 put(path, ImportTarget.of(tree.head(), base, tree.service().codec(), options));
-        return EmptyLists.ofTexts(sources(), outcome, tree.service(), tree.head());
+        return EmptyListWarnings.ofTexts(sources(), outcome, tree.service(), tree.head());
     }
 
     @Override

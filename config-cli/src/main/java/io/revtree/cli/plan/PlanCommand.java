@@ -10,7 +10,7 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.cli.terminal.ProgressPrinter;
 import io.revtree.folder.Folder;
 import io.revtree.internal.bridge.Reach;
-import io.revtree.service.EmptyLists;
+import io.revtree.service.EmptyListWarnings;
 import io.revtree.service.FolderOutcome;
 import io.revtree.service.Outcome;
 import io.revtree.service.folder.FolderFiles;
@@ -105,7 +105,7 @@ public final class PlanCommand extends ServiceCommand {
             }
             ExpectOption.tell(id, terminal());
             outcome.reach().forEach(each -> note(SummaryLines.reach(each)));
-            EmptyLists.ofTexts(files.sources(), outcome, tree.service(), tree.head())
+            EmptyListWarnings.ofTexts(files.sources(), outcome, tree.service(), tree.head())
                     .warnings()
                     .forEach(each -> note(Text.plain(each)));
             FileWarnings.of(files, tree.head().schema()).forEach(this::note);

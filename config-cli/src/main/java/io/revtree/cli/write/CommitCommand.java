@@ -21,7 +21,7 @@ import io.revtree.cli.format.SchemaLines;
 import io.revtree.cli.format.SummaryLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
-import io.revtree.service.EmptyLists;
+import io.revtree.service.EmptyListWarnings;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.request.Choices;
@@ -220,7 +220,7 @@ public abstract class CommitCommand extends ServiceCommand {
     private void print(Outcome outcome, TreeConnection tree, Output out) {
         Commit commit = outcome.commit();
         Proposal proposal = outcome.proposal();
-        EmptyLists.ofTexts(sources(), outcome, tree.service(), tree.head())
+        EmptyListWarnings.ofTexts(sources(), outcome, tree.service(), tree.head())
                 .warnings()
                 .forEach(each -> note(Text.plain(each)));
         if (proposal != null) {

@@ -9,7 +9,7 @@ import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.Parameters;
 import io.revtree.server.http.Problem;
 import io.revtree.server.http.Reply;
-import io.revtree.service.EmptyLists;
+import io.revtree.service.EmptyListWarnings;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
@@ -112,7 +112,7 @@ final class WriteCall {
     }
 
     private Outcome write(TreeHead head, Write write, WriteOptions options) {
-        return EmptyLists.ofTexts(sources.stream(), head.write(write, options), call.tree(), head);
+        return EmptyListWarnings.ofTexts(sources.stream(), head.write(write, options), call.tree(), head);
     }
 
     private Reply summarized(TreeHead head, Write write, WriteOptions options) {

@@ -2,7 +2,7 @@ package io.revtree.service.root;
 
 import io.revtree.ConfigChange;
 import io.revtree.internal.bridge.Heritage;
-import io.revtree.service.EmptyLists;
+import io.revtree.service.LayerLookup;
 import io.revtree.service.TreeState;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +31,7 @@ record NewlyInherited(TreeState before, TreeState after) {
     }
 
     private static Stream<Heritage.Offered> inherited(TreeState state, String heir) {
-        return Stream.ofNullable(EmptyLists.heritage(state, heir))
+        return Stream.ofNullable(LayerLookup.heritage(state, heir))
                 .flatMap(heritage -> heritage.values().stream())
                 .filter(value -> !value.isOverridden());
     }

@@ -4,8 +4,10 @@ import io.revtree.Commit;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigException;
 import io.revtree.FoundNode;
+import io.revtree.service.EmptyListWarnings;
 import io.revtree.service.EmptyLists;
 import io.revtree.service.HiddenValues;
+import io.revtree.service.LayerLookup;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
@@ -39,20 +41,19 @@ record OverrideWarnings(RootHead head) {
                     : new SnapshotState(head.root, head.root.at(made.id().toString()), head.codec, head.filter);
             List<ConfigChange> changes = made == null
                     ? outcome.changes().shown().stream()
-                            .limit(EmptyLists.NODES_MAX)
+                            .limit(LayerLookup.NODES_MAX)
                             .toList()
                     : head.filter
                             .diff(head.root.diff(made.id() + "~1", made.id().toString()))
-                            .changes(EmptyLists.NODES_MAX);
+                            .changes(LayerLookup.NODES_MAX);
             HiddenValues hidden = new HiddenValues(head, edits.stream().anyMatch(HiddenValues::appends));
-            return new EmptyLists(head.schema())
-                    .warn(outcome, head, commit -> state, lists -> {
+            return EmptyListWarnings.addTo(outcome, head, commit -> state, lists -> {
                         edits.forEach(edit -> addPatch(lists, edit, where));
                         changes.forEach(lists::addChange);
                     })
                     .warning(changes.stream()
                             .flatMap(hidden::of)
-                            .limit(EmptyLists.WARNINGS_MAX)
+                            .limit(EmptyListWarnings.WARNINGS_MAX)
                             .toList());
         } catch (ConfigException | StoreException e) {
             return outcome; // a commit that has landed must not appear to fail
@@ -74,7 +75,7 @@ record OverrideWarnings(RootHead head) {
 
     private List<String> firstSelected(Search search) {
         try (Stream<FoundNode> nodes = head.find(search)) {
-            return nodes.limit(EmptyLists.NODES_MAX).map(FoundNode::path).toList();
+            return nodes.limit(LayerLookup.NODES_MAX).map(FoundNode::path).toList();
         }
     }
 }

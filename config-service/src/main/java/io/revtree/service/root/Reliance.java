@@ -17,7 +17,7 @@ import io.revtree.FieldPath;
 import io.revtree.FilePatterns;
 import io.revtree.folder.FolderReport;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.service.EmptyLists;
+import io.revtree.service.LayerLookup;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeState;
 import io.revtree.service.filter.PermittedConfirmations;
@@ -227,7 +227,7 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
     private Predicate<Value> newlyInherited(Commit made, ConfigDiff written) {
         List<ConfigChange> changes = before.schema().layers().isEmpty()
                 ? List.of()
-                : filter.diff(written).changes(EmptyLists.NODES_MAX);
+                : filter.diff(written).changes(LayerLookup.NODES_MAX);
         return changes.isEmpty()
                 ? value -> false
                 : among(new NewlyInherited(
