@@ -262,7 +262,7 @@ public final class Writer {
             });
             tellLast(branch, tries, Outcome.Kind.DONE, Set.of());
         } catch (UnknownOutcomeException e) {
-            tellLast(branch, tries, doubt(branch, tries.get(tries.size() - 1)), Set.of(e.toString()));
+            tellLast(branch, tries, lookUpOutcome(branch, tries.get(tries.size() - 1)), Set.of(e.toString()));
         } catch (MergeConflictException
                 | ContentionException
                 | CommitWithdrawnException
@@ -358,7 +358,7 @@ public final class Writer {
         } catch (ContentionException | CommitWithdrawnException | StoreUnavailableException e) {
             tell(branch, request, Outcome.Kind.FAILED, null, Set.of(e.toString()));
         } catch (UnknownOutcomeException e) {
-            tell(branch, request, doubt(branch, request), null, Set.of(e.toString()));
+            tell(branch, request, lookUpOutcome(branch, request), null, Set.of(e.toString()));
         } catch (ConfigException e) {
             tell(
                     branch,
@@ -372,7 +372,7 @@ public final class Writer {
     /**
      * Looks for a commit of unknown outcome in the store. If it is found, it has landed; otherwise, it stays unknown.
      */
-    private Outcome.Kind doubt(ConfigBranch branch, Request request) {
+    private Outcome.Kind lookUpOutcome(ConfigBranch branch, Request request) {
         try {
             if (request.id() != null && root.landed(request.id())) {
                 ConfigSnapshot unused = branch.refresh();

@@ -1,12 +1,12 @@
 package io.revtree.reconciler;
 
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Site;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallEnding;
 import io.revtree.internal.workflow.call.CallLimits;
@@ -16,7 +16,6 @@ import io.revtree.internal.workflow.ledger.AgentAssignment;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.TargetQuery;
 import io.revtree.store.KvStore;
@@ -53,13 +52,14 @@ public final class LedgerScript implements LongFunction<List<String>> {
                                 .addSites(Site.newBuilder().setName("a"))
                                 .build())) {
             boolean hasAgents = seed % 4 == 1;
-            Ledger ledger = Bridge.CORE.register(root, 
-                            PUSH,
-                            "/sites/*/switches/*",
-                            "main",
-                            Switch.class,
-                            RolloutPolicy.STORED,
-                            hasAgents ? new AgentSettings(List.of(), false, false, LIMITS) : null);
+            Ledger ledger = Bridge.CORE.register(
+                    root,
+                    PUSH,
+                    "/sites/*/switches/*",
+                    "main",
+                    Switch.class,
+                    RolloutPolicy.STORED,
+                    hasAgents ? new AgentSettings(List.of(), false, false, LIMITS) : null);
             Run run =
                     new Run(root, ledger, hasAgents, new SplittableRandom(seed), new ArrayList<>(), new ArrayList<>());
             IntStream.range(0, 150).forEach(i -> run.step());
@@ -169,7 +169,7 @@ public final class LedgerScript implements LongFunction<List<String>> {
                                     edit.observed(each, random.nextBoolean() ? "drift" : null, random.nextBoolean()));
                 case 23 -> {
                     if (random.nextInt(6) == 0) {
-                        edit.distrust(0);
+                        edit.markAsCopy(0);
                     } else {
                         edit.overdue(call, "late");
                     }

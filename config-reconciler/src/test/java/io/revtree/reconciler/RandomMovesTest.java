@@ -2,14 +2,13 @@ package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
@@ -132,7 +131,8 @@ class RandomMovesTest extends Campuses {
         Run(ConfigRoot root, boolean wipesOnMove, String waves) {
             this.root = root;
             this.branch = root.branch(SERVED, "main");
-            this.ledger = Bridge.CORE.register(root, "push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
+            this.ledger = Bridge.CORE.register(
+                    root, "push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
             this.wipesOnMove = wipesOnMove;
         }
 
@@ -185,7 +185,7 @@ class RandomMovesTest extends Campuses {
                 case "fail" -> end(words[1], (edit, call) -> edit.failed(call, "failed", HANG, true));
                 case "refuse" -> end(words[1], (edit, call) -> edit.failed(call, "refused", null, true));
                 case "copy" -> {
-                    ledger.edit(false, edit -> edit.distrust(0));
+                    ledger.edit(false, edit -> edit.markAsCopy(0));
                     root.reconcilers().resume("push");
                 }
                 case "recreate" -> {

@@ -268,7 +268,7 @@ final class Instance extends SimulatedProcess {
                 boolean spansLeases = leaseAtLastWrite != 0 && leaseAtLastWrite != simulation.leaseNumber();
                 leaseAtLastWrite = simulation.leaseNumber();
                 if (scheduler.current().process != Instance.this || !isInCharge() || spansLeases) {
-                    model.doubt();
+                    model.noteUncertainWrite();
                 }
             }
             return moved;
@@ -284,7 +284,7 @@ final class Instance extends SimulatedProcess {
             } catch (StoreException e) {
                 disturbances.add(new Disturbance(scheduler.now(), scheduler.now()));
                 if (e instanceof UnknownOutcomeException && written.equals(RECORDS)) {
-                    model.doubt();
+                    model.noteUncertainWrite();
                 }
                 throw e;
             }

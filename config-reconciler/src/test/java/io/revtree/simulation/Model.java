@@ -210,7 +210,7 @@ final class Model {
     }
 
     /** Notes a write of the records without an answer or without the lease, which may record calls that never start. */
-    void doubt() {
+    void noteUncertainWrite() {
         doubtfulUntil = scheduler.now() + LANDING_NANOS;
         pending.keySet().forEach(path -> device(path).allowRepeat(true));
     }

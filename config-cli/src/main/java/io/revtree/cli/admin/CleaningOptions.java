@@ -35,12 +35,12 @@ final class CleaningOptions {
      * The hourly work of a server.
      *
      * @param age the retention; null keeps all history
-     * @param doubt why the retention may be a slip; null if it is clear
+     * @param warning why the retention may be a slip; null if it is clear
      */
     record Schedule(
             @Nullable Duration age,
             boolean collects,
-            @Nullable String doubt) {
+            @Nullable String warning) {
 
         static final Schedule NONE = new Schedule(null, false, null);
 
@@ -77,7 +77,7 @@ final class CleaningOptions {
         }
         try {
             return new Schedule(
-                    Retention.checkAge(TimeText.duration(text)), true, PruneCommand.doubtOfAge(source, text));
+                    Retention.checkAge(TimeText.duration(text)), true, PruneCommand.warningOfUnit(source, text));
         } catch (IllegalArgumentException e) {
             throw new UsageFault(source + " must be a number followed by d (days), h, m (minutes) or s, such as 30d, "
                     + PruneCommand.AGES + ", not " + text);

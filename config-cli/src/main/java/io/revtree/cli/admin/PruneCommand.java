@@ -99,9 +99,9 @@ public final class PruneCommand extends StoreCommand {
                     terminal(),
                     progress -> (progress.kept() + progress.dropped()) + " commits checked, " + progress.dropped()
                             + " to be dropped");
-            String doubt = dryRun ? null : doubt(retention, existing);
-            if (doubt != null) {
-                ask(tree.root().previewPrune(retention, progressPrinter), doubt);
+            String warning = dryRun ? null : warningOfLoss(retention, existing);
+            if (warning != null) {
+                ask(tree.root().previewPrune(retention, progressPrinter), warning);
             }
             Pruned pruned = dryRun
                     ? tree.root().previewPrune(retention, progressPrinter)
@@ -126,7 +126,7 @@ public final class PruneCommand extends StoreCommand {
     }
 
     /** Returns why the options may drop more than the user means; null if they are clear. */
-    private @Nullable String doubt(Retention retention, Set<String> existing) {
+    private @Nullable String warningOfLoss(Retention retention, Set<String> existing) {
         Set<String> unnamed = new TreeSet<>(existing);
         unnamed.removeAll(retention.branches().keySet());
         if (last == null && since == null && !unnamed.isEmpty()) {
@@ -138,11 +138,11 @@ public final class PruneCommand extends StoreCommand {
             return "despite --branch, the command also prunes " + names(unnamed)
                     + "; --keep BRANCH:N sets the retention of one branch";
         }
-        return since == null ? null : doubtOfAge("--since", since);
+        return since == null ? null : warningOfUnit("--since", since);
     }
 
     /** Returns the warning for a valid age whose unit can be mistaken; null for any other. */
-    static @Nullable String doubtOfAge(String option, String age) {
+    static @Nullable String warningOfUnit(String option, String age) {
         if (!age.matches("\\d+m")) {
             return null;
         }
@@ -156,14 +156,14 @@ public final class PruneCommand extends StoreCommand {
                 + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
     }
 
-    private void ask(Pruned preview, String doubt) {
+    private void ask(Pruned preview, String warning) {
         if (preview.oldest() == null || preview.newest() == null) {
             return;
         }
         String loss = "this drops " + Text.count(preview.dropped(), "commit", "commits") + " for good ("
                 + preview.oldest().time().truncatedTo(ChronoUnit.SECONDS) + " to "
                 + preview.newest().time().truncatedTo(ChronoUnit.SECONDS) + "), and keeps " + preview.kept();
-        if (!terminal().askOrWarn(loss + ": " + doubt, "Prune?")) {
+        if (!terminal().askOrWarn(loss + ": " + warning, "Prune?")) {
             throw new CommandFault("nothing was dropped");
         }
     }

@@ -174,7 +174,7 @@ public final class ServeCommand extends StoreCommand {
         boolean isReadOnly = StoreUrl.parse(url).flag("readonly", false);
         CleaningOptions.Schedule schedule = isReadOnly ? CleaningOptions.Schedule.NONE : wanted;
         if (terminal().canAsk()) {
-            askOrWarn(schedule.doubt());
+            askOrWarn(schedule.warning());
         }
         Keyring keyring = keyFile.read(terminal());
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -234,7 +234,7 @@ public final class ServeCommand extends StoreCommand {
             // Scripts read the first line, some with stderr merged into it, so all else follows it.
             terminal().errorLineIfOpen(description);
             if (!terminal().canAsk()) {
-                askOrWarn(schedule.doubt());
+                askOrWarn(schedule.warning());
             }
             terminal()
                     .errorLineIfOpen("revtree: "
@@ -293,8 +293,8 @@ public final class ServeCommand extends StoreCommand {
                         + " of " + head.time().truncatedTo(ChronoUnit.SECONDS) + "; " + schedule.describe());
     }
 
-    private void askOrWarn(@Nullable String doubt) {
-        if (doubt != null && !terminal().askOrWarn(doubt, "Drop all older commits every hour?")) {
+    private void askOrWarn(@Nullable String warning) {
+        if (warning != null && !terminal().askOrWarn(warning, "Drop all older commits every hour?")) {
             throw new CommandFault("the server was not started");
         }
     }

@@ -1,6 +1,5 @@
 package io.revtree.service.table;
 
-import io.revtree.service.value.ValueText;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -12,6 +11,7 @@ import io.revtree.internal.proto.json.NumberTexts;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.value.FieldAssignment;
+import io.revtree.service.value.ValueText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -161,7 +161,7 @@ public final class Cells {
     }
 
     /** Returns a warning if the new value of a place may not be what its cell means; null otherwise. */
-    static @Nullable String doubt(String cell, @Nullable Object value) {
+    static @Nullable String warning(String cell, @Nullable Object value) {
         if ("null".equals(value)) {
             return "gets the text \"null\"; a table cannot empty a text, but set PATH FIELD= does";
         }

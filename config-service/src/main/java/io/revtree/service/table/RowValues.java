@@ -29,7 +29,7 @@ final class RowValues {
     private final Set<FieldDescriptor> repeated = new LinkedHashSet<>();
     private final Set<FieldDescriptor> changed = new LinkedHashSet<>();
     private final OneofMembers oneofs = new OneofMembers();
-    private final Map<TableColumn, String> doubts = new LinkedHashMap<>();
+    private final Map<TableColumn, String> warnings = new LinkedHashMap<>();
     private int filled;
     private int overwritten;
 
@@ -48,7 +48,7 @@ final class RowValues {
     void set(TableColumn column, String cell) {
         if (cell.isEmpty()) {
             if (keepsValue(column)) {
-                doubts.put(column, "is empty, and keeps its stored value; set PATH FIELD=null clears that");
+                warnings.put(column, "is empty, and keeps its stored value; set PATH FIELD=null clears that");
             }
             return;
         }
@@ -73,9 +73,9 @@ final class RowValues {
             set(node, plain, value);
         }
         changed.addAll(outermost);
-        String doubt = place.isSecret() ? null : Cells.doubt(cell, value);
-        if (doubt != null) {
-            doubts.put(column, doubt);
+        String warning = place.isSecret() ? null : Cells.warning(cell, value);
+        if (warning != null) {
+            warnings.put(column, warning);
         }
         if (place.value() == null) {
             filled++;
@@ -119,8 +119,8 @@ final class RowValues {
     }
 
     /** Returns the warnings about cells whose effect may not be meant. */
-    Map<TableColumn, String> doubts() {
-        return doubts;
+    Map<TableColumn, String> warnings() {
+        return warnings;
     }
 
     /** Returns the number of unset places that have got a value. */

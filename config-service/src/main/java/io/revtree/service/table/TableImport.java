@@ -150,7 +150,7 @@ public final class TableImport {
         return edits;
     }
 
-    /** Returns the doubts about the values of the {@link #edits}: the first of each column. */
+    /** Returns the warnings about the values of the {@link #edits}: the first of each column. */
     public List<String> warnings() {
         return List.copyOf(warnings.values());
     }
@@ -218,11 +218,11 @@ public final class TableImport {
         ConfigPath path = node.path();
         Row row = Objects.requireNonNull(named.rowOf(path));
         RowValues values = assign(row, present == null ? DynamicMessage.getDefaultInstance(node.type()) : present);
-        values.doubts()
-                .forEach((column, doubt) -> warnings.computeIfAbsent(
+        values.warnings()
+                .forEach((column, warning) -> warnings.computeIfAbsent(
                         column.index(),
-                        index ->
-                                name + ":" + row.number() + ":" + (index + 1) + ": " + column.heading() + " " + doubt));
+                        index -> name + ":" + row.number() + ":" + (index + 1) + ": " + column.heading() + " "
+                                + warning));
         Message whole = values.node();
         try {
             named.checkKey(row, path, whole, present == null);

@@ -103,8 +103,8 @@ public final class MigrateCommand extends ServiceCommand {
                 name);
         try (TreeConnection tree = openToCommit(change.author, change.keyFile, change.isDryRun)) {
             Schema stored = tree.head().schema();
-            Schema newer = change.compile(stored, files, root, terminal(), doubt -> {
-                throw new CommandFault(doubt);
+            Schema newer = change.compile(stored, files, root, terminal(), warning -> {
+                throw new CommandFault(warning);
             });
             AccidentalRenames.refuse(stored, newer, files, steps);
             if (stored.sealingKey() == null) {

@@ -135,11 +135,12 @@ final class SchemaChangeOptions {
      * Compiles the newer version of a stored schema; without files, from the stored ones.
      *
      * @param root the full name of the root's message; null for the stored one
-     * @param doubts receives the words for files that seem to have renamed the root, although none is named
+     * @param warnings receives the words for files that seem to have renamed the root, although none is named
      */
-    Schema compile(Schema stored, List<Path> files, @Nullable String root, Terminal terminal, Consumer<String> doubts) {
+    Schema compile(
+            Schema stored, List<Path> files, @Nullable String root, Terminal terminal, Consumer<String> warnings) {
         List<ChildDeclaration> declared = ChildDeclaration.parse(children);
-        FileDescriptorSet set = files.isEmpty() ? stored.files() : read(stored, files, root, terminal, doubts);
+        FileDescriptorSet set = files.isEmpty() ? stored.files() : read(stored, files, root, terminal, warnings);
         Schema.Builder builder = SchemaWrite.builder(stored, set, root);
         declared.forEach(child -> builder.child(child.field(), child.key().toArray(String[]::new)));
         merging.addTo(builder);
@@ -153,7 +154,7 @@ final class SchemaChangeOptions {
     }
 
     private FileDescriptorSet read(
-            Schema stored, List<Path> files, @Nullable String root, Terminal terminal, Consumer<String> doubts) {
+            Schema stored, List<Path> files, @Nullable String root, Terminal terminal, Consumer<String> warnings) {
         String rootFile = stored.root().getFile().getName();
         // Stored files that no given one replaces are kept, but a renamed root must not stay behind as a type for an
         // Any.
@@ -167,7 +168,7 @@ final class SchemaChangeOptions {
         FileDescriptorSet set = sources.read(files, includes, older);
         String namesake = root == null && !sources.hasRead(rootFile) ? SchemaWrite.namesakeOfRoot(stored, set) : null;
         if (namesake != null) {
-            doubts.accept(SchemaWrite.lackOfRoot(stored, namesake));
+            warnings.accept(SchemaWrite.lackOfRoot(stored, namesake));
         }
         return set;
     }

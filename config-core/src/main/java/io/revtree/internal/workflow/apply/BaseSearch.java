@@ -46,9 +46,9 @@ final class BaseSearch {
      *
      * @param candidates the possible bases; the first is the one that is reported
      * @param isLost whether the base may be none of them, so that the files must change nothing
-     * @param doubt the reason for a refusal
+     * @param whyUncertain the reason for a refusal
      */
-    record Found(FolderReport.Base origin, List<Content> candidates, boolean isLost, String doubt) {
+    record Found(FolderReport.Base origin, List<Content> candidates, boolean isLost, String whyUncertain) {
 
         boolean isCertain() {
             return !isLost && candidates.size() == 1;
@@ -143,8 +143,8 @@ final class BaseSearch {
     }
 
     /** Returns a result by which every difference from the tree is refused. */
-    private Found lost(String doubt) {
-        return new Found(FolderReport.Base.NONE, List.of(Contents.of(head, coverage.encoded())), true, doubt);
+    private Found lost(String whyUncertain) {
+        return new Found(FolderReport.Base.NONE, List.of(Contents.of(head, coverage.encoded())), true, whyUncertain);
     }
 
     private boolean overlaps(Application application) {

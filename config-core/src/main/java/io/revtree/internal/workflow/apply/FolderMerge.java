@@ -146,7 +146,7 @@ final class FolderMerge {
                             .toList());
         }
         if (sides == fromBase) {
-            refuse(doubts());
+            refuse(ambiguousPlaces());
         }
         result = merged(sides, decide).orThrow().hash();
         return result;
@@ -167,7 +167,7 @@ final class FolderMerge {
     }
 
     /** Returns the places at which the files differ from the tree, and no base tells for certain which side has changed. */
-    private Set<String> doubts() {
+    private Set<String> ambiguousPlaces() {
         Set<String> places = new TreeSet<>();
         candidates.forEach(each -> places.addAll(each.unbased()));
         if (found.isCertain()) {
@@ -197,7 +197,7 @@ final class FolderMerge {
                 FaultKind.CONFLICT,
                 null,
                 "values differ between the files and the tree (" + shown
-                        + "), and no base tells which side changed them: " + found.doubt()
+                        + "), and no base tells which side changed them: " + found.whyUncertain()
                         + "; let the files win with --exact, or export the folder again with --force and repeat your edits");
     }
 
@@ -242,7 +242,8 @@ final class FolderMerge {
         if (found.isCertain() && base.coverage().inPresentNames().toList().equals(coverage.patterns())) {
             return undo.setBefore(contents.write(base)).setAfter(next).build();
         }
-        boolean overrides = !doubts().isEmpty() || !effect(fromBase).tree.id().equals(result.id());
+        boolean overrides =
+                !ambiguousPlaces().isEmpty() || !effect(fromBase).tree.id().equals(result.id());
         return undo.setLosesBase(overrides).build();
     }
 

@@ -151,7 +151,7 @@ public final class AgentEdit {
                 records.put(edit.withoutLostCall(row));
                 records.sightings().unrecorded(path, number);
             } else if (ending != CallEnding.UNREPORTED) {
-                doubt(path);
+                markStateUnknown(path);
             }
             return false;
         }
@@ -186,7 +186,7 @@ public final class AgentEdit {
             records.replaceResult(last.toBuilder().setFailed(true).clearApplied());
         }
         records.put(edit.state(path)
-                .after(new TargetEvent.Doubted(last.getSince()))
+                .after(new TargetEvent.StateUnknown(last.getSince()))
                 .after(new TargetEvent.FellBack(
                         last.getFailed() ? null : last.getApplied().getState(),
                         last.getGiven() + 1,
@@ -198,12 +198,12 @@ public final class AgentEdit {
     /** Notes that the agent of a target no longer has its state. An open call brings it anyway. */
     public void lost(String path) {
         if (!records.state(path).isRunning()) {
-            doubt(path);
+            markStateUnknown(path);
         }
     }
 
     /** Notes that a device may have any state. A backoff, a permanent failure, a hold and a closed window stay in force. */
-    private void doubt(String path) {
+    private void markStateUnknown(String path) {
         if (records.state(path).isDrifted()) {
             records.put(records.state(path).after(new TargetEvent.Observed(null)));
         }
@@ -214,7 +214,7 @@ public final class AgentEdit {
         if (row == null ? records.clock(now).windowOpens() == null : row.isRunning()) {
             edit.restore(path);
         } else {
-            records.put(edit.state(path).after(new TargetEvent.Doubted(Long.MAX_VALUE)));
+            records.put(edit.state(path).after(new TargetEvent.StateUnknown(Long.MAX_VALUE)));
         }
     }
 

@@ -152,7 +152,7 @@ public final class Ledger {
     }
 
     /** Treats the records of all reconcilers with drivers as those of a copy, since their devices cannot object as agents do. This never fails. */
-    public void distrustDrivers() {
+    public void markDriverRecordsAsCopies() {
         try {
             for (String other : names(repository)) {
                 Records unused = sideBranch(repository, other).commitIfExists(records -> {

@@ -82,7 +82,7 @@ public final class LedgerEdit {
     }
 
     /** Treats the records as those of a copy, after the store has lost writes. Later calls get numbers above one that was given out. */
-    public void distrust(long lastCall) {
+    public void markAsCopy(long lastCall) {
         records.markAsCopy(now);
         header.setCall(Math.max(header.getCall(), Math.max(lastCall, now)));
     }
@@ -405,7 +405,7 @@ public final class LedgerEdit {
         } else if (repeatsAtNewPath(call) && !head.has(call.path())) {
             return; // a further removal would wipe the device
         }
-        records.put(row.after(new TargetEvent.Doubted(firstAfter(call))).after(new TargetEvent.Retried()));
+        records.put(row.after(new TargetEvent.StateUnknown(firstAfter(call))).after(new TargetEvent.Retried()));
     }
 
     /** Makes the present path of a late call's device due; returns false if the device has not moved. */

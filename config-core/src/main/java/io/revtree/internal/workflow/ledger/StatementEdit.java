@@ -51,7 +51,7 @@ public final class StatementEdit {
         } else if (row.isApplied() || row.isDrifted()) {
             records.put(row.after(new TargetEvent.Observed(verdict == Verdict.AGREES ? null : verdict.text)));
         } else {
-            records.put(row.after(new TargetEvent.Doubted(Long.MAX_VALUE)));
+            records.put(row.after(new TargetEvent.StateUnknown(Long.MAX_VALUE)));
         }
     }
 

@@ -83,7 +83,7 @@ final class UnseenFields {
                 .forEach(last -> {
                     String path = Records.path(last);
                     records.put(edit.state(path)
-                            .after(new TargetEvent.Doubted(last.getSince()))
+                            .after(new TargetEvent.StateUnknown(last.getSince()))
                             .after(new TargetEvent.Retried()));
                     edit.carriers().ifPresent(carriers -> carriers.forgetPassed(path));
                 });

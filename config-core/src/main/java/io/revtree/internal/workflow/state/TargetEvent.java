@@ -36,7 +36,7 @@ public sealed interface TargetEvent {
     record RolledBack(long commit, boolean removes) implements OfTree {}
 
     /** The device may have any state, and may lack the commits from one on. */
-    record Doubted(long since) implements OfTree {}
+    record StateUnknown(long since) implements OfTree {}
 
     /** The device needs a call at once, however a running one ends. */
     record Retried() implements OfTree {}

@@ -12,7 +12,6 @@ import io.revtree.internal.workflow.state.TargetEvent.Began;
 import io.revtree.internal.workflow.state.TargetEvent.Compared;
 import io.revtree.internal.workflow.state.TargetEvent.Copied;
 import io.revtree.internal.workflow.state.TargetEvent.Difference;
-import io.revtree.internal.workflow.state.TargetEvent.Doubted;
 import io.revtree.internal.workflow.state.TargetEvent.Ending;
 import io.revtree.internal.workflow.state.TargetEvent.Failed;
 import io.revtree.internal.workflow.state.TargetEvent.FellBack;
@@ -29,6 +28,7 @@ import io.revtree.internal.workflow.state.TargetEvent.Resealed;
 import io.revtree.internal.workflow.state.TargetEvent.Resumed;
 import io.revtree.internal.workflow.state.TargetEvent.Retried;
 import io.revtree.internal.workflow.state.TargetEvent.RolledBack;
+import io.revtree.internal.workflow.state.TargetEvent.StateUnknown;
 import io.revtree.internal.workflow.state.TargetEvent.Succeeded;
 import io.revtree.internal.workflow.state.TargetEvent.Unreached;
 import io.revtree.internal.workflow.state.TargetState.Existence;
@@ -138,9 +138,9 @@ public final class Transitions {
             dueUnlessRunning();
             rollback = back.commit();
             acceptRemovalIf(back.removes());
-        } else if (event instanceof Doubted doubted) {
+        } else if (event instanceof StateUnknown unknown) {
             isUncertain = true;
-            since = Math.min(since, doubted.since());
+            since = Math.min(since, unknown.since());
             call = old.isApplied() ? new Due() : call;
         } else if (event instanceof Retried) {
             isUncertain = true;

@@ -318,7 +318,7 @@ public final class AgentDispatcher implements Dispatcher {
                 outcomes.get(i).result.complete(results.get(i));
             }
             if (showsLostCommits) {
-                ledger.distrustDrivers();
+                ledger.markDriverRecordsAsCopies();
             }
         }
 

@@ -345,7 +345,7 @@ public final class Engine {
             seenSetbacks = setbacks.get();
             callBefore = edit.lastCall();
             if (seenSetbacks != recordedSetbacks || callBefore < lastCall) {
-                edit.distrust(lastCall);
+                edit.markAsCopy(lastCall);
             }
             batch.recordOutcomes(edit);
             recordedLease = edit.claim(tenure);
