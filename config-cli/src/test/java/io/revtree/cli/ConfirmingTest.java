@@ -1,6 +1,7 @@
 package io.revtree.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -20,7 +21,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class ConfirmingTest {
 
+    private static final String GUIDE = "guides/confirming.md";
     private static final String OLT = "/devices/olt-1";
     private static final String QUESTION = " to confirm, ";
 
@@ -294,16 +295,28 @@ class ConfirmingTest {
     void theExampleOfTheManualConfirmsOneCommitAndTakesOneBack() throws IOException {
         try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
             CommandLineRun client = served.client();
-            client.run("add", "/devices", "id=olt-01").commit();
-            assertThat(Files.readAllLines(Path.of("../docs/guides/confirming.md")).stream()
-                            .dropWhile(line -> !line.equals("## Command line"))
-                            .skip(1)
-                            .takeWhile(line -> !line.startsWith("#"))
-                            .filter(line -> line.startsWith("revtree "))
-                            .map(line -> client.run(ShownCommand.arguments(line))))
-                    .hasSize(6)
-                    .allMatch(result -> result.code() == 0);
-            assertThat(client.run("get", "/devices/olt-01").out()).contains("\"vlan\": 7");
+            client.run("add", "/devices", "id=olt-01", "vlan=5").commit();
+            ShownSession.below(GUIDE, "## Command line").replay(client, identity());
+        }
+    }
+
+    @Test
+    void theRollbackOfTheManualKeepsALaterValue() throws IOException {
+        try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
+            CommandLineRun client = served.client();
+            client.run("add", "/devices", "id=olt-01", "vlan=5", "labels.site=Faro")
+                    .commit();
+            ShownSession.below(GUIDE, "## Rollback").replay(client, identity());
+        }
+    }
+
+    @Test
+    void theRepeatedWriteOfTheManualReliesOnTheWaitingCommit() throws IOException {
+        try (ServedTree served = new ServedTree(folder.resolve("served"), "main")) {
+            CommandLineRun client = served.client();
+            client.run("add", "/devices", "id=olt-01", "vlan=5").commit();
+            client.run("set", "/devices/olt-01", "vlan=7", "--confirm-within", "10m");
+            ShownSession.below(GUIDE, "## Writes beside a waiting commit").replay(client, identity());
         }
     }
 
