@@ -106,6 +106,26 @@ class MigrateTest {
     }
 
     @Test
+    void theConversionOfTheManualPrintsWhatItShows() throws IOException {
+        String[] blocks = Files.readString(Path.of("../docs/guides/migrations.md"))
+                .split("## Converting values", 2)[1]
+                .split("```(proto)?\n", 5);
+        String head = """
+                syntax = "proto3";
+                package net;
+                import "revtree/options.proto";
+                message Network { repeated Device devices = 1 [(revtree.child_node) = {key: "id"}]; }
+                """;
+        done("init", "--schema", revtree.file("new.proto", head + blocks[1]).toString(), "--root", "net.Network");
+        done("add", "/devices", "id=sw-1", "mtu=9000", "mode=trunk", "asn=65001");
+        done("add", "/devices", "id=sw-2", "mtu=jumbo");
+        Path schema = revtree.file("new.proto", head + blocks[3]);
+
+        ShownSession.below("guides/migrations.md", "## Converting values")
+                .replay(revtree, command -> command.replace("new.proto", schema.toString()));
+    }
+
+    @Test
     void schemaNamesTheCommandThatRemovesAField() {
         init();
 
