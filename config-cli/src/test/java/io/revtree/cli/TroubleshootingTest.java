@@ -87,6 +87,8 @@ class TroubleshootingTest {
         provokeErrorsOfEdits();
         provokeErrorsOfSecrets();
         provokeErrorsOfAReconciler();
+        provokeAHalt();
+        provokeAnAbsentAgent();
         provokeErrorsOfAServer();
         provokeRefusedConnections();
         List<String> known = new ArrayList<>(printed);
@@ -175,6 +177,23 @@ class TroubleshootingTest {
         provoke("reconcile push /devices/* -- ./push.sh");
         provoke("status");
         provoke("status --wait main --timeout 1s");
+    }
+
+    private void provokeAHalt() {
+        prepare("reconcile --forget push");
+        prepare("add /devices id=olt-03");
+        try (RunningCommand push = revtree.start(
+                "reconcile", "push", "/devices/*", "--sealed", "--waves", "1", "--", "sh", "-c", "exit 65")) {
+            push.await(() -> run("status").out().contains("HALT"));
+        }
+        provoke("status");
+        provoke("status --wait main --timeout 1s");
+        printed.addAll(prepare("set /devices/olt-03 vlan=9").err().lines().toList());
+    }
+
+    private void provokeAnAbsentAgent() {
+        prepare("reconcile web /devices/* --agents --sealed");
+        provoke("status web --pending");
     }
 
     private void provokeErrorsOfAServer() throws IOException {

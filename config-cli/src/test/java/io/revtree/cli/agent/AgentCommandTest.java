@@ -1,5 +1,6 @@
 package io.revtree.cli.agent;
 
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -7,6 +8,7 @@ import com.google.gson.JsonParser;
 import io.revtree.ConfigRoot;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.RunningCommand;
+import io.revtree.cli.ShownSession;
 import io.revtree.server.AccessFile;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
@@ -39,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests for {@code agent}, {@code reconcile --agents} and the examples of their guide, at a real server. */
 @DisabledOnOs(OS.WINDOWS)
 class AgentCommandTest {
+    private static final String GUIDE = "guides/agents.md";
     private static final String PROTO = """
             syntax = "proto3";
             import "revtree/options.proto";
@@ -82,7 +85,7 @@ class AgentCommandTest {
         server = TestServers.builder(root)
                 .store(store)
                 .tokens(tokens)
-                .access(AccessFile.open(cli.file("access.yaml", shown(2)), root))
+                .access(AccessFile.open(cli.file("access.yaml", shown("rules:")), root))
                 .port(0)
                 .start();
         url = "http://" + server.uri().getAuthority();
@@ -95,9 +98,12 @@ class AgentCommandTest {
         store.close();
     }
 
-    /** Returns a code block of the guide. */
-    private static String shown(int index) throws IOException {
-        return Files.readString(Path.of("../docs/guides/agents.md")).split("```\\w*\n", -1)[2 * index + 1];
+    /** Returns the code block of the guide that begins with a text. */
+    private static String shown(String beginning) throws IOException {
+        return Stream.of(Files.readString(Path.of("../docs", GUIDE)).split("```\\w*\n", -1))
+                .filter(block -> block.startsWith(beginning))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Splits a command, in which {@code ./} stands for the test's folder, and {@code @NAME} for the server with a token. */
@@ -124,21 +130,66 @@ class AgentCommandTest {
         return cli.run("status", "web").out();
     }
 
+    private void createReconcilerOfTheGuide() throws IOException {
+        succeed(shown("revtree reconcile")
+                .split("\n", 2)[0]
+                .replace("revtree ", "")
+                .replace("'", ""));
+    }
+
+    private RunningCommand startAgentOfTheGuide() throws IOException {
+        return cli.start(words(shown("revtree agent")
+                .replace("revtree ", "")
+                .replace("https://config.example", url)
+                .replaceAll("h1.token|shop.yaml", "./$0")));
+    }
+
+    /** Waits until the command below a heading of the guide prints what the guide shows. */
+    private void awaitShownStatus(String heading) throws IOException {
+        ShownSession.Step step = ShownSession.below(GUIDE, heading).steps().get(0);
+        RunningCommand.await(
+                () -> step.matches(step.run(cli, identity())),
+                () -> step.run(cli, identity()).toString());
+    }
+
+    @Test
+    @Tag("ci")
+    void theCasesOfTheGuideShowTheirStatus() throws IOException {
+        cli.run("mv", "/hosts/a%2Fb c+", "/hosts/h2").commit();
+        cli.file("fleet.proto", PROTO.replace("int32 mtu", "int32 workers"));
+        succeed("schema --schema ./fleet.proto");
+        cli.with("HOME", folder.toString());
+        createReconcilerOfTheGuide();
+        program("if grep -q 900 shop.yaml; then echo 'shop: at most 64 workers'; exit 65; fi");
+
+        try (RunningCommand agent = startAgentOfTheGuide()) {
+            awaitShownStatus("# Agents");
+            succeed("set /hosts/h1 workers=900");
+            awaitShownStatus("### A rejected file");
+            agent.awaitPrinted("the old file is back, and the program has run with it");
+            succeed("set /hosts/h1 workers=8");
+            agent.await(() -> status().contains("1 of 2 applied"));
+        }
+        cli.file("shop.yaml", "workers: 16");
+        try (RunningCommand agent = startAgentOfTheGuide()) {
+            agent.awaitPrinted("has started");
+            awaitShownStatus("## Drift");
+        }
+    }
+
     @Test
     void theAgentOfTheGuideWritesItsFileIntactAndForItsOwnerAlone() throws IOException {
-        succeed(shown(0).split("\n", 2)[0].replace("revtree ", "").replace("'", ""));
+        createReconcilerOfTheGuide();
         program("cp shop.yaml loaded.yaml");
-        String command = shown(1).replace("revtree ", "")
-                .replace("https://config.example", url)
-                .replaceAll("h1.token|shop.yaml", "./$0");
-        try (RunningCommand agent = cli.start(words(command))) {
+        try (RunningCommand agent = startAgentOfTheGuide()) {
             agent.awaitPrinted("/hosts/h1: applied");
         }
 
         assertThat(status()).contains("1 of 2 applied", "1 not fetched");
         assertThat(Files.readString(folder.resolve("loaded.yaml")))
                 .contains("18446744073709551615")
-                .isEqualTo(cli.run(words("get /hosts/h1 --deep --format yaml")).out());
+                .isEqualTo(cli.run(words("get /hosts/h1 --deep --native --format yaml"))
+                        .out());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("shop.yaml"))))
                 .isEqualTo("rw-------");
     }
@@ -280,7 +331,7 @@ class AgentCommandTest {
 
     static Stream<Named<String>> scripts() throws IOException {
         return Stream.of(
-                Named.of("present", shown(3)),
+                Named.of("present", shown("#!/bin/sh")),
                 Named.of(
                         "0.4",
                         Files.readString(Path.of("src/test/resources/io/revtree/cli/release/guide-agent-0.4.sh"))));
@@ -295,7 +346,8 @@ class AgentCommandTest {
                         .waitFor())
                 .as("jq, curl and timeout are installed")
                 .isZero();
-        succeed("reconcile web /hosts/* --agents --timeout 10m" + (script.equals(shown(3)) ? " --native" : ""));
+        succeed("reconcile web /hosts/* --agents --timeout 10m"
+                + (script.equals(shown("#!/bin/sh")) ? " --native" : ""));
         cli.run("set", "/hosts/a%2Fb c+", "serial=9007199254740993").commit();
         // The first call spoils the token, and the pause after the refusal mends it.
         program("mv good.token admin.token");
@@ -332,7 +384,9 @@ class AgentCommandTest {
                 .content()
                 .contains(
                         "a/b c+",
-                        script.equals(shown(3)) ? ":9007199254740993,\"motd\":\"\",\"mtu\":0," : "9007199254740993")
+                        script.equals(shown("#!/bin/sh"))
+                                ? ":9007199254740993,\"motd\":\"\",\"mtu\":0,"
+                                : "9007199254740993")
                 .doesNotContain("timeout", "rollback");
     }
 }
