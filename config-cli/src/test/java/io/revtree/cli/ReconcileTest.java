@@ -323,6 +323,36 @@ class ReconcileTest extends ReconciledLab {
     }
 
     @Test
+    @Tag("ci")
+    void theTrialOfTheManualRecordsInputsThatItsScriptAccepts() throws Exception {
+        assumeThat(ShellSession.isInstalled("jq")).as("jq is installed").isTrue();
+        String manual = Files.readString(Path.of("../docs/guides/drivers.md"));
+        program("push.sh", manual.split("## Scripts", 2)[1].split("```(sh)?\n", 3)[1]);
+        String[] blocks = manual.split("## Trying a driver", 2)[1].split("```\n", 5);
+        List<String[]> commands = blocks[1]
+                .replace("\"$REVTREE_STORE\"", "memory:" + folder.getFileName())
+                .replace("./trial", folder + "/trial")
+                .replace("calls.jsonl", folder + "/calls.jsonl")
+                .lines()
+                .map(ShownCommand::arguments)
+                .toList();
+
+        assertThat(cli.run(commands.get(0)).code()).isZero();
+        try (RunningCommand trial = cli.start(commands.get(1))) {
+            trial.await(() -> cli.run("status", "trial", "--store", "rocksdb:" + folder + "/trial")
+                    .out()
+                    .contains("2 of 2 applied"));
+        }
+        Process script = new ProcessBuilder("sh", "-c", blocks[3])
+                .directory(folder.toFile())
+                .start();
+
+        assertThat(script.waitFor()).isZero();
+        assertThat(folder.resolve("out/a.conf")).hasContent("vlan 10");
+        assertThat(cli.run("status").out()).doesNotContain("trial");
+    }
+
+    @Test
     void theCheckOfTheManualHaltsASharedChangeAtItsCanary() throws IOException {
         String[] blocks =
                 Files.readString(Path.of("../docs/guides/rollouts.md")).split("```(sh)?\n", 5);

@@ -22,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The Java examples of reconcilers and of releasing an application in docs/guides. */
@@ -40,6 +42,12 @@ class ManualTest extends Campuses {
 
         void wipe(String path) {
             vlans.remove(path);
+        }
+
+        void requireHealthy(String path) {
+            if (mtus.getOrDefault(path, 0) < 1280) {
+                throw new IllegalStateException(path + " does not answer");
+            }
         }
 
         int vlan(String path) {
@@ -91,6 +99,39 @@ class ManualTest extends Campuses {
         await(() -> root.confirmations().unconfirmed().isEmpty());
         assertThat(root.get(path("s0"), Switch.class).getVlan()).isEqualTo(20);
         assertIsInTheManual("confirming.md", "## With a reconciler");
+    }
+
+    @Test
+    void theExampleOfWavesRollsABadValueBackFromFivePercent() throws Exception {
+        ConfigRoot root = create(40);
+        root.transactVoid(tx -> IntStream.range(0, 40).forEach(i -> tx.setField(path("s" + i), "profile", "office")));
+        Duration soak = Duration.ofMillis(1);
+        Set<String> harmed = ConcurrentHashMap.newKeySet();
+        Driver<Switch> driver = target -> {
+            Profile profile = target.view().get("/profiles/office", Profile.class);
+            if (profile.getMtu() == 90) {
+                harmed.add(target.path());
+            }
+            devices.push(target.wanted(), profile);
+        };
+
+        Reconciler push = Reconciler.builder(root, "push", "/sites/*/switches/*", Switch.class)
+                .waves("5%,100%")
+                .soak(soak)
+                .check(paths -> paths.forEach(devices::requireHealthy)) // an exception halts the roll-out
+                .start(driver);
+        root.reconcilers().await("push", "main", Duration.ofHours(1));
+
+        Deadline deadline = new Deadline(Duration.ofHours(1), "push");
+        root.with(CommitOptions.standard().deadline(deadline)).setField("/profiles/office", "mtu", 90);
+
+        try (push) {
+            await(() ->
+                    root.confirmations().unconfirmed().isEmpty() && status(root).hasArrived());
+        }
+        assertThat(harmed).hasSize(2);
+        assertThat(devices.mtus.values()).hasSize(40).containsOnly(1500);
+        assertIsInTheManual("rollouts.md", "## Going back after a failure");
     }
 
     @Test
