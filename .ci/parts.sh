@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare release)
+full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare site release)
 container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -121,7 +121,7 @@ part_style() {
     renice -n 15 -p "$BASHPID" >/dev/null
     .ci/check-page || status=1
     .ci/check-python || status=1
-    shellcheck verify .ci/{run,*.sh,build-release,check-page,check-python,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
+    shellcheck verify .ci/{run,*.sh,build-release,build-site,check-page,check-python,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
         benchmarks/{run,compare,dogma,build.sh} dist/deploy/{ready,revtree} dist/ansible/inventory || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
@@ -210,6 +210,10 @@ part_fuzz() {
 part_compare() {
     clone_checkout "$work/compare"
     "$work/compare/benchmarks/compare"
+}
+
+part_site() {
+    .ci/build-site
 }
 
 # The first command of the README, and what the workflow of a release does.

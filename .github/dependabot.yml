@@ -17,6 +17,16 @@ updates:
       # The starter is built with Spring Boot 3, and tested with 3 and 4.
       - dependency-name: org.springframework.boot:*
         update-types: [version-update:semver-major]
+  - package-ecosystem: npm
+    directory: /.ci/site
+    schedule:
+      interval: monthly
+    groups:
+      site:
+        patterns: ['*']
+    ignore:
+      # Debian 12 has Node.js 18.
+      - dependency-name: '@types/node'
   - package-ecosystem: github-actions
     directory: /
     schedule:
