@@ -1,45 +1,80 @@
 package io.revtree.cli;
 
 import static io.revtree.cli.ShownCommand.arguments;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the example on the README's first screen, and the refusal of a file that the guide to rules shows. */
+/** Runs the README's schema and commands, and the refusal of a file that the guide to rules shows. */
 class ReadmeTest {
 
     private static final String IMPORTS = """
             syntax = "proto3";
             import "buf/validate/validate.proto";
             import "revtree/options.proto";
+            import "revtree/rules.proto";
             """;
 
     @Test
-    void theSchemaAndTheCommandsGiveTheResultThatIsShown(@TempDir Path folder) throws IOException {
-        String[] blocks = Files.readString(Path.of("../README.md")).split("```(proto|console)?\n", -1);
+    void theSchemaOfTheControllerRefusesALargeVlan(@TempDir Path folder) throws IOException {
         CommandLineRun revtree = new CommandLineRun(folder);
-        Path schema = revtree.file("network.proto", IMPORTS + blocks[1]);
-        revtree.run("init", "--schema", schema.toString(), "--root", "Network", "--rules")
-                .commit();
-        revtree.run("add", "/devices", "id=olt-01", "vlan=77", "--author", "Anna", "-m", "Move to the business VLAN")
-                .commit();
+        Path schema = revtree.file("network.proto", IMPORTS + block("proto"));
+        revtree.run("init", "--schema", schema.toString(), "--root", "Network").commit();
+        revtree.run("add", "/devices", "id=olt-01", "vlan=4094").commit();
 
-        StringBuilder session = new StringBuilder();
-        for (String line :
-                blocks[3].lines().filter(shown -> shown.startsWith("$ ")).toList()) {
-            CommandLineRun.Result result = revtree.run(arguments(line));
-            session.append(line).append('\n').append(result.out()).append(result.err());
+        assertThat(revtree.run("set", "/devices/olt-01", "vlan=4095").err())
+                .contains("1 violation; nothing was committed");
+    }
+
+    @Test
+    void theCommandsOfTheOperatorGiveTheResultThatIsShown(@TempDir Path folder) throws IOException {
+        CommandLineRun revtree = new CommandLineRun(folder).with("REVTREE_AUTHOR", "Anna");
+        revtree.file("config/devices/olt-01.yaml", "vlan: 7\nmtu: 1500\n");
+        revtree.file("config/devices/olt-02.yaml", "vlan: 7\nmtu: 1500\n");
+        block("sh").lines().filter(line -> line.startsWith("revtree ")).forEach(line -> run(revtree, folder, line));
+        revtree.file("config/devices/olt-01.yaml", "vlan: 20\nmtu: 1500\n");
+        revtree.run("set", "/devices/olt-02", "mtu=9000").commit();
+
+        String shown = block("console");
+        String session = shown.lines()
+                .filter(line -> line.startsWith("$ "))
+                .map(line -> line + "\n" + run(revtree, folder, line))
+                .collect(joining());
+
+        assertThat(withoutIdAndTime(session)).isEqualTo(withoutIdAndTime(shown));
+        assertThat(revtree.run("get", "/devices/olt-02").out()).contains("9000");
+    }
+
+    /** Returns the README's first block of code in a language. */
+    private static String block(String language) throws IOException {
+        return Files.readString(Path.of("../README.md"))
+                .split("```" + language + "\n", -1)[1]
+                .split("```", -1)[0];
+    }
+
+    /** Runs a command that must succeed, as a shell in the folder would, and returns its stdout. */
+    private static String run(CommandLineRun revtree, Path folder, String line) {
+        String[] parts = line.split(" > ", 2);
+        CommandLineRun.Result result = revtree.run(Stream.of(arguments(parts[0]))
+                .map(word -> word.matches("config(/.*)?|net\\.proto")
+                        ? folder.resolve(word).toString()
+                        : word)
+                .toArray(String[]::new));
+        assertThat(result.code()).as("%s", result).isZero();
+        if (parts.length > 1) {
+            revtree.file(parts[1], result.out());
         }
-
-        assertThat(withoutIdAndTime(session.toString())).isEqualTo(withoutIdAndTime(blocks[3]));
+        return result.out();
     }
 
     private static String withoutIdAndTime(String text) {
-        return text.replaceAll("\t[0-9a-f]{12}\t[^\t]+\t", "\tID\tTIME\t");
+        return text.replaceAll("[0-9a-f]{64}", "ID").replaceAll("\t[0-9a-f]{12}\t[^\t]+\t", "\tID\tTIME\t");
     }
 
     @Test

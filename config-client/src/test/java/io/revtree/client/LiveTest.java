@@ -73,6 +73,12 @@ class LiveTest {
                         .results())
                 .isNotEmpty()
                 .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
+        String inReadme = Files.readString(Path.of("../README.md"))
+                .split("## A service that reads its settings", -1)[1]
+                .split("```(java)?", -1)[1];
+        assertThat(source)
+                .containsIgnoringWhitespaces(
+                        inReadme.replaceAll("\"https://.*?\"", "url").replaceAll("//.*", ""));
     }
 
     @Test

@@ -7,11 +7,16 @@ import io.revtree.ConfigTransaction;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
+import io.revtree.reconciler.Reconciler;
+import io.revtree.status.Arrival;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,20 +74,32 @@ class LibraryPageTest {
     }
 
     @Test
-    void theExampleOfTheReadmeReadsTheEarlierState(@TempDir Path folder) throws IOException {
+    void theControllerOfTheReadmeConfiguresBothDevices(@TempDir Path folder) throws Exception {
         String url = "rocksdb:" + folder.resolve("inventory");
+        Map<String, Device> devices = new ConcurrentHashMap<>();
         // begin of the README example
-        try (KvStore store = KvStores.open(url); // with store-redis: "redis://db/inventory"
-                ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance())) {
-            root.put(
-                    "/devices/olt-01",
-                    Device.newBuilder().setId("olt-01").setVlan(7).build()); // one commit
-            root.put(
-                    "/devices/olt-01",
-                    Device.newBuilder().setId("olt-01").setVlan(8).build());
-            Device before = root.at("main~1").get("/devices/olt-01", Device.class); // has VLAN 7
+        try (KvStore store = KvStores.open(url);
+                ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance());
+                Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                        .start(target -> {
+                            if (target.isRemoved()) {
+                                devices.remove(target.path());
+                            } else {
+                                devices.put(target.path(), target.wanted());
+                            }
+                        })) {
+            root.transactVoid(tx -> {
+                tx.add(
+                        "/devices",
+                        Device.newBuilder().setId("olt-01").setVlan(7).build());
+                tx.add(
+                        "/devices",
+                        Device.newBuilder().setId("olt-02").setVlan(7).build());
+            });
+            Arrival arrival = root.reconcilers().await(push.name(), "main", Duration.ofMinutes(1));
             // end of the README example
-            assertThat(before.getVlan()).isEqualTo(7);
+            assertThat(arrival.isComplete()).isTrue();
+            assertThat(devices).containsOnlyKeys("/devices/olt-01", "/devices/olt-02");
         }
 
         String shown = between(Files.readString(Path.of("../README.md")), "```java\n", "```\n");
