@@ -43,6 +43,25 @@ final class CommandWorkloads {
         return run("get", PATH);
     }
 
+    double getFrom(ComparedServer server) throws IOException, InterruptedException {
+        return printing(JsonUnits.id(JsonUnits.COUNT - 1), "remote", "get", PATH, "--server", server.url());
+    }
+
+    double help() throws IOException, InterruptedException {
+        return printing("cherry-pick", "help", "--help");
+    }
+
+    private double printing(String expected, String archive, String... arguments)
+            throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        String output = jar.run(testbed, archiveOption(archive), arguments);
+        double perSecond = 1e9 / (System.nanoTime() - began);
+        if (!output.contains(expected)) {
+            throw new IllegalStateException(arguments[0] + " of " + jar.name() + " lacks " + expected + ": " + output);
+        }
+        return perSecond;
+    }
+
     double set() throws IOException, InterruptedException {
         return run("set", PATH, "serial_number=" + JsonUnits.serialNumber(++version));
     }

@@ -42,6 +42,10 @@ abstract class ComparedServer {
         this.headers = headers;
     }
 
+    final String url() {
+        return "http://" + HOST + ":" + address.getPort();
+    }
+
     abstract Request read(int unit);
 
     /** Returns the request that replaces a record in a commit of its own. */
@@ -104,8 +108,7 @@ abstract class ComparedServer {
 
     /** Sends one request, which must succeed, and returns the answer. */
     final JsonElement call(Request request) throws IOException, InterruptedException {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(
-                        URI.create("http://" + HOST + ":" + address.getPort() + request.path()))
+        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(url() + request.path()))
                 .method(request.method(), HttpRequest.BodyPublishers.ofString(request.body()))
                 .header("Content-Type", JSON)
                 .timeout(Duration.ofMinutes(1));

@@ -29,6 +29,12 @@ final class ReleaseComparison {
                     12,
                     version -> version.server().commits(CONNECTIONS)),
             new Row("cli-get", "one node", 1, version -> version.commands()::get),
+            new Row(
+                    "cli-remote",
+                    "get of one node with --server",
+                    1,
+                    version -> () -> version.commands().getFrom(version.server())),
+            new Row("cli-help", "the list of commands", 1, version -> version.commands()::help),
             new Row("cli-set", "one field", 1, version -> version.commands()::set),
             new Row("cli-import", "a file that changes 10,000 nodes", 1, version -> version.commands()::importFile));
 

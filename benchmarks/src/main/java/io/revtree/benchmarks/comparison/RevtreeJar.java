@@ -52,8 +52,8 @@ record RevtreeJar(String name, Path file) {
     static RevtreeJar ofRelease(String release, Path file) throws IOException {
         Files.copy(ofThisBuild().file(), file);
         try (FileSystem jar = FileSystems.newFileSystem(file);
-                FileSystem released =
-                        FileSystems.newFileSystem(Objects.requireNonNull(releases().get(release)))) {
+                FileSystem released = FileSystems.newFileSystem(
+                        Objects.requireNonNull(releases().get(release)))) {
             for (Path entry : entries(jar)) {
                 if (OWN_ENTRY.matcher(entry.toString()).matches()) {
                     Files.delete(entry);
