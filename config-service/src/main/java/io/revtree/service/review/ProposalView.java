@@ -34,9 +34,9 @@ record ProposalView(Permit permit, Entry entry, ProposalDiff diff) {
                 : of(root, permit, entry);
     }
 
-    /** Returns this view with the record of the ended proposal, which has the same change. */
-    ProposalView withEntry(Entry ended) {
-        return new ProposalView(permit, ended, diff);
+    /** Returns this view with a later record of the proposal, which has the same change. */
+    ProposalView withEntry(Entry later) {
+        return new ProposalView(permit, later, diff);
     }
 
     /** Returns whether the caller may reject the proposal, whatever its change is. */

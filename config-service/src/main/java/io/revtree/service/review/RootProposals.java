@@ -149,12 +149,15 @@ public final class RootProposals implements Proposals {
         }
         ProposalView view = view(id);
         checkOpen(view.entry());
+        TrialMerge trial = trial(view);
         Approval approval =
-                trial(view).approval(Objects.requireNonNull(expect, "an approval needs the id of a change"), reads);
+                trial.approval(Objects.requireNonNull(expect, "an approval needs the id of a change"), reads);
         ProposalOpener.markRequiredApprovers(root, permit);
-        checkOpen(present(id, records.approve(view.entry(), approval)));
+        Entry approved = present(id, records.approve(view.entry(), approval));
+        checkOpen(approved);
         audit("approval", view.entry(), Map.of("change", expect.toString()));
-        return review(id, changesMax);
+        trial.approved(approved);
+        return trial.review(changesMax);
     }
 
     @Override

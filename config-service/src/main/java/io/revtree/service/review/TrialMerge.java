@@ -56,17 +56,17 @@ final class TrialMerge {
     private final CommitOptions options;
     private final ReadFilter filter;
     private final Permit permit;
-    private final ProposalView view;
-    private final Entry entry;
     private final WriteResults results;
     private final ReachProbe reach;
-    private final @Nullable CommitId base;
     private final ProposedCommits commits;
 
     /** The change without the edits of hooks. If there is no merge, it is that of the branch. */
     private final CommitGuard.Change change;
 
-    private final Approvers approvers;
+    // These follow the record, which gains approvals.
+    private ProposalView view;
+    private Entry entry;
+    private Approvers approvers;
 
     /** The unfiltered result; without a change id if there is an obstacle. */
     private ConfigPreview preview = new ConfigPreview(List.of(), List.of());
@@ -89,20 +89,25 @@ final class TrialMerge {
                 filter, target == null ? root.head() : root.at(target.id().toString()));
         AtomicReference<CommitGuard.Change> seen = new AtomicReference<>();
         if (head == null || target == null) {
-            this.base = null;
             this.commits = ProposedCommits.UNKNOWN;
             obstacle = StoredProposals.conflict("branch '"
                     + (head == null ? entry.getBranch() : entry.getInto())
                     + "' does not exist any more" + (head == null ? ", or lacks the proposed commit" : "")
                     + "; bring it back, or reject the proposal");
         } else {
-            this.base = ProposalDiff.mergeBase(root, head, target);
             this.commits = root.proposalRecords().commits(head, target.id());
             obstacle = run(head, seen);
         }
         this.change =
                 Objects.requireNonNullElseGet(seen.get(), () -> view.diff().forRights(root));
         this.approvers = new Approvers(permit, entry, change, preview.changeId(), commits.authors());
+    }
+
+    /** Goes on with the record that an approval has left. The merge is the same, so it is not tried again. */
+    void approved(Entry record) {
+        view = view.withEntry(record);
+        entry = record;
+        approvers = new Approvers(permit, entry, change, preview.changeId(), commits.authors());
     }
 
     /** Previews the merge, and returns its obstacle. */
@@ -139,7 +144,7 @@ final class TrialMerge {
 
     @Nullable
     CommitId base() {
-        return base;
+        return commits.base();
     }
 
     /** Returns the id of a change without an obstacle. */
@@ -268,7 +273,7 @@ final class TrialMerge {
         return new Review(
                 view.proposal(status()),
                 view.diff().head(),
-                base,
+                base(),
                 hasMerged
                         ? reach.addTo(Outcome.previewed(shown(), changesMax))
                         : view.diff().preview(filter, changesMax),

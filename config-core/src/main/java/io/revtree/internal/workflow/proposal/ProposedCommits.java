@@ -2,7 +2,9 @@ package io.revtree.internal.workflow.proposal;
 
 import io.revtree.Commit;
 import io.revtree.CommitId;
+import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
+import io.revtree.internal.commit.graph.MergeBases;
 import io.revtree.internal.commit.graph.MergedCommits;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,15 +16,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The commits that the merge of a proposal brings.
  *
+ * @param base the newest common ancestor of both sides; null if none is kept
  * @param listed the newest ones, and last the oldest one, which usually explains the proposal
  * @param count the number of all that are kept
  * @param authors the authors of all; null if some commits were pruned
  */
 public record ProposedCommits(
-        List<Commit> listed, int count, @Nullable Set<String> authors) {
+        @Nullable CommitId base,
+        List<Commit> listed,
+        int count,
+        @Nullable Set<String> authors) {
 
     /** The commits of a branch that is gone. */
-    public static final ProposedCommits UNKNOWN = new ProposedCommits(List.of(), 0, null);
+    public static final ProposedCommits UNKNOWN = new ProposedCommits(null, List.of(), 0, null);
 
     private static final int LISTED_MAX = 100;
 
@@ -37,6 +43,8 @@ public record ProposedCommits(
             listed.add(commit.commit());
             authors.add(commit.author());
         });
-        return new ProposedCommits(listed, count.get(), isComplete ? authors : null);
+        List<CommitObject> bases = new MergeBases(all).of(all.read(into.blob()), all.read(merged.blob()));
+        CommitId base = bases.isEmpty() ? null : new CommitId(bases.get(0).id());
+        return new ProposedCommits(base, listed, count.get(), isComplete ? authors : null);
     }
 }
