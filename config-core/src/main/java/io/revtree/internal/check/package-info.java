@@ -14,7 +14,7 @@
  *
  * <p><b>Secret.</b> {@code EditSealer} encrypts the secrets in each edit. It finds the secrets of a node with {@code SecretScan}, and
  * records the sealed texts in the commit's {@code Sealing} object. {@code SecretCheck} makes the final check of the secrets in each commit,
- * and {@code Revealer} decrypts secrets for reads. {@code CipherAhead} spreads the work on many secrets over all cores. The module
+ * and {@code Revealer} decrypts secrets for reads. {@code CipherPrefetcher} spreads the work on many secrets over all cores. The module
  * {@code config-secrets} has only the cryptography.
  */
 @NullMarked

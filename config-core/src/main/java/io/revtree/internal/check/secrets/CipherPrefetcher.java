@@ -17,19 +17,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encryption and decryption on all cores, ahead of the thread that needs the results. A rehearsal of that thread's work names the tasks,
- * and these only fill the tables in which it looks first. So results, errors and their order are those of a single thread. Thread-safe.
+ * A prefetcher that fills a commit's cache of encrypted and decrypted secrets on all cores. The commit itself stays a loop in one thread,
+ * so its results and the order of its errors do not depend on this class. Thread-safe.
+ *
+ * <p>Suppose an import seals the passwords of 10,000 nodes. Its loop seals the first 16 itself. The rest of the loop is then run once as a
+ * <i>rehearsal</i>: a dry run that changes nothing, and submits a task for each password instead of sealing it. The tasks run in parallel,
+ * and put their results into the cache. The real loop continues, and finds them there.
  */
-final class CipherAhead {
+final class CipherPrefetcher {
 
-    /** The number of operations from which a rehearsal and other threads pay. */
-    static final int MANY = 16;
+    /** The least number of operations that is worth a rehearsal and other threads. */
+    static final int PARALLEL_MIN = 16;
 
     /** Keeps the cores busy for about a tenth of a second, which is also the delay of progress and of an interrupt. */
     private static final int BATCH_TASKS = 128 * Runtime.getRuntime().availableProcessors();
 
-    private final LongSupplier count;
-    private final String done;
+    private final LongSupplier cachedCount;
+    private final String participle;
 
     /** Stays set, since the queue of a branch holds an interrupt back while the commit is tried again. */
     private volatile boolean isInterrupted;
@@ -37,22 +41,22 @@ final class CipherAhead {
     /**
      * Prepares the work of one commit.
      *
-     * @param count returns the number of secrets in the tables
-     * @param done the word for these in lines of progress
+     * @param cachedCount returns the number of secrets in the cache
+     * @param participle the word in lines of progress, such as "sealed"
      */
-    CipherAhead(LongSupplier count, String done) {
-        this.count = count;
-        this.done = done;
+    CipherPrefetcher(LongSupplier cachedCount, String participle) {
+        this.cachedCount = cachedCount;
+        this.participle = participle;
     }
 
     /**
-     * Returns the items for one loop. Once that loop has used the cipher {@value #MANY} times, the rest of them is rehearsed. So a loop
-     * with few new secrets pays nothing, and neither does another try of the commit.
+     * Returns the items for one loop, which prefetch for the remaining items once the loop has used the cipher {@value #PARALLEL_MIN} times.
+     * So a loop with few new secrets pays nothing, and neither does a retry of the commit.
      */
-    <T> Iterable<T> over(Collection<T> items, BiConsumer<Stream<T>, Executor> rehearsal) {
+    <T> Iterable<T> prefetching(Collection<T> items, BiConsumer<Stream<T>, Executor> rehearsal) {
         return () -> new Iterator<T>() {
             private final Iterator<T> all = items.iterator();
-            private final long countBefore = count.getAsLong();
+            private final long cachedBefore = cachedCount.getAsLong();
             private int taken;
             private boolean isRehearsed;
 
@@ -64,9 +68,9 @@ final class CipherAhead {
             @Override
             public T next() {
                 refuseIfInterrupted();
-                if (!isRehearsed && count.getAsLong() - countBefore >= MANY) {
+                if (!isRehearsed && cachedCount.getAsLong() - cachedBefore >= PARALLEL_MIN) {
                     isRehearsed = true;
-                    run(tasks -> rehearsal.accept(items.stream().skip(taken), tasks));
+                    prefetch(tasks -> rehearsal.accept(items.stream().skip(taken), tasks));
                 }
                 taken++;
                 return all.next();
@@ -75,42 +79,42 @@ final class CipherAhead {
     }
 
     /**
-     * Runs the tasks that a rehearsal names, unless they are few. No task outlives this call.
+     * Runs the tasks that a rehearsal submits, unless they are few. No task outlives this call.
      *
      * @throws CommitWithdrawnException if the thread is interrupted
      */
-    void run(Consumer<Executor> rehearsal) {
+    void prefetch(Consumer<Executor> rehearsal) {
         List<Runnable> batch = new ArrayList<>();
         try {
             rehearsal.accept(task -> {
                 batch.add(task);
                 if (batch.size() == BATCH_TASKS) {
-                    complete(batch);
+                    runInParallel(batch);
                 }
             });
-            if (batch.size() >= MANY) {
-                complete(batch);
+            if (batch.size() >= PARALLEL_MIN) {
+                runInParallel(batch);
             }
         } catch (CommitWithdrawnException | StoreException e) {
             throw e;
         } catch (RuntimeException e) {
-            // The real work meets this fault too, after those that come before it.
+            // The real loop will meet the same fault, and may have an earlier one to report.
         }
     }
 
     private void refuseIfInterrupted() {
         if (isInterrupted) {
-            throw new CommitWithdrawnException("the commit was interrupted while its secrets were " + done
+            throw new CommitWithdrawnException("the commit was interrupted while its secrets were " + participle
                     + ", and nothing was committed; begin it again");
         }
     }
 
-    private void complete(List<Runnable> batch) {
+    private void runInParallel(List<Runnable> batch) {
         if (Thread.currentThread().isInterrupted()) {
             isInterrupted = true;
         }
         refuseIfInterrupted();
-        long before = count.getAsLong();
+        long before = cachedCount.getAsLong();
         AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
         (SystemCalls.isSimulated() ? batch.stream() : batch.parallelStream()).forEach(task -> {
             try {
@@ -124,8 +128,8 @@ final class CipherAhead {
         if (failed != null) {
             throw failed;
         }
-        if (count.getAsLong() > before) {
-            SecretProgress.report(count.getAsLong(), done);
+        if (cachedCount.getAsLong() > before) {
+            SecretProgress.report(cachedCount.getAsLong(), participle);
         }
     }
 }

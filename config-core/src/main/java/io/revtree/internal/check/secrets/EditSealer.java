@@ -59,7 +59,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
 
     @Override
     public <T> Iterable<T> ahead(Collection<T> items, BiConsumer<Stream<T>, FieldFilter> rehearsal) {
-        return sealing.ahead().over(items, (rest, tasks) -> rehearsal.accept(rest, rehearsing(tasks)));
+        return sealing.prefetcher().prefetching(items, (rest, tasks) -> rehearsal.accept(rest, rehearsing(tasks)));
     }
 
     /** Returns the filter of a rehearsal. Not even its tree gets a plain secret. */
@@ -76,8 +76,8 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
 
     /** Returns the nodes for a loop that seals their plain values, and seals the selected texts again. */
     public Iterable<NodePair> nodesAhead(List<NodePair> nodes, Predicate<SecretValue> isSelected) {
-        return sealing.ahead()
-                .over(
+        return sealing.prefetcher()
+                .prefetching(
                         nodes,
                         (rest, tasks) -> rest.forEach(pair -> {
                             Node node = pair.after();
@@ -87,7 +87,7 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
                         }));
     }
 
-    /** Names a task for each plain value and each selected text in own fields. */
+    /** Submits a task for each plain value and each selected text in own fields. */
     private void prepare(LazyPath place, byte[] stored, byte[] own, Predicate<SecretValue> isSelected, Executor tasks) {
         Map<FieldPath, SecretValue> replaced = new HashMap<>();
         secrets.in(place, stored).forEach(old -> replaced.put(old.field(), old));
@@ -136,8 +136,8 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
         if (plain.isEmpty()) {
             return own;
         }
-        if (plain.size() >= CipherAhead.MANY) {
-            sealing.ahead().run(tasks -> prepare(place, stored, own, value -> false, tasks));
+        if (plain.size() >= CipherPrefetcher.PARALLEL_MIN) {
+            sealing.prefetcher().prefetch(tasks -> prepare(place, stored, own, value -> false, tasks));
         }
         Map<ByteString, Deque<ByteString>> equal = replacedTexts(place, stored, values, plain);
         Map<List<String>, Sealed> texts = new LinkedHashMap<>();
@@ -213,8 +213,8 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
 
     /** Returns own fields in which the texts that a predicate selects have the key of the schema, as far as they can be revealed. */
     public byte[] sealAgain(LazyPath place, byte[] own, Predicate<SecretValue> isSelected) {
-        if (own.length >= CipherAhead.MANY * TEXT_BYTES) {
-            sealing.ahead().run(tasks -> prepare(place, new byte[0], own, isSelected, tasks));
+        if (own.length >= CipherPrefetcher.PARALLEL_MIN * TEXT_BYTES) {
+            sealing.prefetcher().prefetch(tasks -> prepare(place, new byte[0], own, isSelected, tasks));
         }
         return secrets.replaced(place, own, value -> {
             ByteString text = isSelected.test(value) ? sealing.sealAgain(secrets, value, value) : null;
@@ -231,8 +231,8 @@ public record EditSealer(TreeSecrets secrets, Sealing sealing) implements FieldF
         List<NodePair> changes = secrets.changes(before, after);
         Map<ByteString, SecretValue> origins = new HashMap<>();
         changes.forEach(pair -> secrets.in(pair.place(), pair.before()).forEach(old -> origins.put(old.bytes(), old)));
-        sealing.ahead()
-                .run(tasks -> changes.forEach(pair -> {
+        sealing.prefetcher()
+                .prefetch(tasks -> changes.forEach(pair -> {
                     for (SecretValue value : secrets.in(pair.place(), pair.after())) {
                         SecretValue old = movedFrom(origins, value);
                         if (old != null) {

@@ -47,7 +47,8 @@ public final class Sealing {
         final Map<ByteString, ByteString> renewed = new HashMap<>();
 
         final Map<ByteString, ByteString> revealed = new ConcurrentHashMap<>();
-        final CipherAhead ahead = new CipherAhead(() -> Math.max(byOrigin.size(), revealed.size()), "sealed");
+        final CipherPrefetcher prefetcher =
+                new CipherPrefetcher(() -> Math.max(byOrigin.size(), revealed.size()), "sealed");
         final Set<ByteString> writtenRetired = new HashSet<>();
         final Set<ByteString> recalled = new HashSet<>();
         final List<SourceTree> sources = new ArrayList<>();
@@ -97,8 +98,8 @@ public final class Sealing {
         return admitsRetiredKeys;
     }
 
-    CipherAhead ahead() {
-        return memory().ahead;
+    CipherPrefetcher prefetcher() {
+        return memory().prefetcher;
     }
 
     private synchronized Memory memory() {

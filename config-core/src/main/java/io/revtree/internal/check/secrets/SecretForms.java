@@ -37,7 +37,7 @@ final class SecretForms {
     private final Map<ByteString, SecretValue> better = new HashMap<>();
 
     private final Map<ByteString, ByteString> identities = new ConcurrentHashMap<>();
-    private final CipherAhead ahead = new CipherAhead(identities::size, "compared");
+    private final CipherPrefetcher prefetcher = new CipherPrefetcher(identities::size, "compared");
 
     /** @param history is asked at most once, and only if secrets are compared */
     SecretForms(TreeSecrets secrets, CommitKeys keys, Supplier<List<Resealing>> history) {
@@ -86,7 +86,8 @@ final class SecretForms {
     /** Decrypts for later calls of {@link #identity}. */
     void revealAhead(Stream<SecretValue> values) {
         if (keys.keyring() != null) {
-            ahead.run(tasks -> values.map(this::best).forEach(best -> tasks.execute(() -> identityOfBest(best))));
+            prefetcher.prefetch(
+                    tasks -> values.map(this::best).forEach(best -> tasks.execute(() -> identityOfBest(best))));
         }
     }
 

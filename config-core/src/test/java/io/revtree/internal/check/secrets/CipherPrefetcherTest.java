@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class CipherAheadTest {
+class CipherPrefetcherTest {
 
     private final AtomicLong count = new AtomicLong();
-    private final CipherAhead ahead = new CipherAhead(count::get, "sealed");
+    private final CipherPrefetcher prefetcher = new CipherPrefetcher(count::get, "sealed");
 
     @Test
     void tasksRunOnSeveralThreadsAtOnce() {
@@ -25,7 +25,7 @@ class CipherAheadTest {
         CompletableFuture<Boolean> met =
                 new CompletableFuture<Boolean>().completeOnTimeout(false, 30, TimeUnit.SECONDS);
 
-        ahead.run(tasks -> IntStream.range(0, 100)
+        prefetcher.prefetch(tasks -> IntStream.range(0, 100)
                 .forEach(i -> tasks.execute(() -> {
                     threads.add(Thread.currentThread());
                     if (threads.size() > 1) {
@@ -39,7 +39,8 @@ class CipherAheadTest {
 
     @Test
     void fewTasksAreLeftToTheCaller() {
-        ahead.run(tasks -> IntStream.range(1, CipherAhead.MANY).forEach(i -> tasks.execute(count::incrementAndGet)));
+        prefetcher.prefetch(tasks ->
+                IntStream.range(1, CipherPrefetcher.PARALLEL_MIN).forEach(i -> tasks.execute(count::incrementAndGet)));
 
         assertThat(count).hasValue(0);
     }
@@ -48,17 +49,17 @@ class CipherAheadTest {
     void onlyALoopThatUsesTheCipherIsRehearsedAndOnlyOnce() {
         List<Integer> items = IntStream.range(0, 100).boxed().toList();
         List<Integer> rehearsed = new ArrayList<>();
-        Iterable<Integer> loop = ahead.over(items, (rest, tasks) -> rest.forEach(rehearsed::add));
+        Iterable<Integer> loop = prefetcher.prefetching(items, (rest, tasks) -> rest.forEach(rehearsed::add));
 
         loop.forEach(item -> count.incrementAndGet());
 
         assertThat(loop).containsExactlyElementsOf(items);
-        assertThat(rehearsed).isEqualTo(items.subList(CipherAhead.MANY, 100));
+        assertThat(rehearsed).isEqualTo(items.subList(CipherPrefetcher.PARALLEL_MIN, 100));
     }
 
     @Test
     void tasksDoNotPileUpAndAFailureEndsTheRehearsal() {
-        ahead.run(tasks -> IntStream.range(0, 1_000_000)
+        prefetcher.prefetch(tasks -> IntStream.range(0, 1_000_000)
                 .forEach(i -> tasks.execute(() -> {
                     count.incrementAndGet();
                     throw new IllegalStateException();
