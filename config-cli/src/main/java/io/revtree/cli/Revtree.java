@@ -42,7 +42,8 @@ import picocli.CommandLine.Spec;
 final class Revtree implements Program, Runnable {
 
     static {
-        // No option uses picocli's converters for these types, and looking them up takes a twentieth of a short command.
+        // No option uses picocli's converters for these types, and looking them up takes a twentieth of a short
+        // command.
         System.getProperties().putIfAbsent("picocli.converters.excludes", "java.sql.*,java.time.*");
     }
 

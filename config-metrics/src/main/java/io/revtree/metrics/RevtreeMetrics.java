@@ -154,7 +154,8 @@ public final class RevtreeMetrics implements ConfigObserver {
 
     @Override
     public void committed(String branch, Commit commit, Duration time, int tried, boolean merged) {
-        commits.computeIfAbsent(merged ? "merged" : "committed", this::commitTimer).record(time);
+        commits.computeIfAbsent(merged ? "merged" : "committed", this::commitTimer)
+                .record(time);
         tries.record(tried);
     }
 

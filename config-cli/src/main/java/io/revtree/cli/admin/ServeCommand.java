@@ -144,7 +144,7 @@ public final class ServeCommand extends StoreCommand {
     @Option(
             names = "--host",
             paramLabel = "NAME",
-            description = "A name under which browsers reach the server. Addresses need not be named. Repeatable.")
+            description = "A name under which clients reach the server. Addresses need not be named. Repeatable.")
     private List<String> hosts = List.of();
 
     @Option(

@@ -106,13 +106,13 @@ public final class Rollbacks {
         try {
             CommitState applied = row.since() == 0 ? null : timeline.at(row.since() - 1);
             if (applied != null) {
-                List<ByteString> state = ancestors(applied, row.path());
+                List<ByteString> state = digests(applied, row.path());
                 for (Step rollback : timeline.rollbackStepsAfter(row.since() - 1)) {
-                    state = state.equals(ancestors(rollback.before(), row.path()))
-                            ? ancestors(rollback.after(), row.path())
+                    state = state.equals(digests(rollback.before(), row.path()))
+                            ? digests(rollback.after(), row.path())
                             : state;
                 }
-                return state.equals(ancestors(timeline.head(), row.path()));
+                return state.equals(digests(timeline.head(), row.path()));
             }
         } catch (CorruptObjectException | PrunedRevisionException e) {
             // as for a missing commit
@@ -120,7 +120,7 @@ public final class Rollbacks {
         return row.since() == row.rollback();
     }
 
-    private List<ByteString> ancestors(CommitState state, String path) {
+    private List<ByteString> digests(CommitState state, String path) {
         Stream<String> reads = Stream.ofNullable(records.result(path))
                 .flatMap(last -> Stream.concat(
                         last.getReadsList().stream().map(ReadDigest::getRead), last.getDroppedList().stream()));
