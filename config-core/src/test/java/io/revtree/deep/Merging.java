@@ -3,6 +3,7 @@ package io.revtree.deep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
@@ -150,6 +151,19 @@ final class Merging implements AutoCloseable {
                 .build();
     }
 
+    /** Returns a router whose headers are encoded in the given order, each written as {@code key=value}. */
+    static Gateway headers(String... entries) {
+        ByteString bytes = ByteString.EMPTY;
+        for (String entry : entries) {
+            String[] parts = entry.split("=", 2);
+            bytes = bytes.concat(
+                    Router.newBuilder().putHeaders(parts[0], parts[1]).build().toByteString());
+        }
+        return withConfig(Any.pack(Router.getDefaultInstance()).toBuilder()
+                .setValue(bytes)
+                .build());
+    }
+
     /** Reads a gateway from JSON with single quotes. */
     static Gateway gateway(String json) {
         return Gateway.newBuilder()
@@ -160,6 +174,11 @@ final class Merging implements AutoCloseable {
     /** Returns a gateway whose only listener has these members. */
     static Gateway listener(String members) {
         return gateway("{'listeners': [{'name': 'web', " + members + "}]}");
+    }
+
+    /** Returns a gateway whose container without keys has a child for each text of members. */
+    static Gateway spares(String... members) {
+        return gateway("{'spares': [{" + String.join("}, {", members) + "}]}");
     }
 
     @Override

@@ -2,8 +2,10 @@ package io.revtree.deep;
 
 import static io.revtree.deep.Merging.ROUTES;
 import static io.revtree.deep.Merging.gateway;
+import static io.revtree.deep.Merging.headers;
 import static io.revtree.deep.Merging.listener;
 import static io.revtree.deep.Merging.routes;
+import static io.revtree.deep.Merging.spares;
 import static io.revtree.deep.Merging.withConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,7 +33,6 @@ import io.revtree.internal.proto.wire.Shapes;
 import io.revtree.sample.Gateways.Filter;
 import io.revtree.sample.Gateways.Gateway;
 import io.revtree.sample.Gateways.Match;
-import io.revtree.sample.Gateways.Router;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -45,19 +46,6 @@ class NestedMergeTest {
     @AfterEach
     void close() {
         deep.close();
-    }
-
-    /** Returns a router whose headers are encoded in the given order, each written as {@code key=value}. */
-    private static Gateway headers(String... entries) {
-        ByteString bytes = ByteString.EMPTY;
-        for (String entry : entries) {
-            String[] parts = entry.split("=", 2);
-            bytes = bytes.concat(
-                    Router.newBuilder().putHeaders(parts[0], parts[1]).build().toByteString());
-        }
-        return withConfig(Any.pack(Router.getDefaultInstance()).toBuilder()
-                .setValue(bytes)
-                .build());
     }
 
     private void merge(String... choices) {
@@ -193,10 +181,6 @@ class NestedMergeTest {
         assertThat(Location.parseFrom(merged.own()).getPathList()).containsExactly(300, -3, 70_000);
     }
 
-    private static Gateway spares(String... members) {
-        return gateway("{'spares': [{" + String.join("}, {", members) + "}]}");
-    }
-
     @Test
     void aContainerWithoutKeysMergesByItsChildrenAndTheirs() {
         String a = "'name': 'a', 'port': 1";
@@ -295,6 +279,8 @@ class NestedMergeTest {
         String pointer = "/chains/0/filters/0/config/hosts/0/routes/";
 
         assertThat(conflicts).extracting(Conflict::field).containsExactly(ROUTES + "[0].cluster", ROUTES + "[2]");
+        assertThat(conflicts.get(0).values().base())
+                .isEqualTo(new ConflictValue(ROUTES + "[0].cluster", pointer + "0/cluster", 0, "\"to-a\""));
         assertThat(conflicts.get(0).values().ours())
                 .isEqualTo(new ConflictValue(ROUTES + "[1].cluster", pointer + "1/cluster", 0, "\"x\""));
         assertThat(conflicts.get(0).values().theirs())
