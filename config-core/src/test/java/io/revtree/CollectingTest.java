@@ -499,6 +499,23 @@ class CollectingTest {
     }
 
     @Test
+    void garbageOfSeveralBatchesIsCountedOnceAndReportedOnTheWay() {
+        Map<BlobId, byte[]> garbage = new HashMap<>();
+        for (int i = 0; i < 2_500; i++) {
+            garbage.put(BlobId.of(7, 7, 7, i), new byte[] {1});
+        }
+        store.writeBlobs(garbage);
+        List<CollectProgress> progress = new ArrayList<>();
+
+        Collected collected = root.collectGarbage(CollectOptions.standard().withProgress(progress::add));
+
+        assertThat(collected.dead()).isEqualTo(garbage.size());
+        assertThat(blobs()).doesNotContainAnyElementsOf(garbage.keySet());
+        assertThat(progress).anyMatch(each -> each.scanned() == 0 && each.marked() > 0);
+        assertThat(progress).anyMatch(each -> each.scanned() > 0 && each.scanned() < garbage.size());
+    }
+
+    @Test
     void aCollectionReportsProgressAndKeepsToItsRate() {
         commits(20);
         root.prune(LATEST);

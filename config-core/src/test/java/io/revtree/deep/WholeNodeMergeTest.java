@@ -23,10 +23,11 @@ class WholeNodeMergeTest {
     private static final Gateway EDITED = headers("a=2", "b=1");
     private static final String LISTENER = "";
 
-    /** The Any is in the listener itself, or two nodes below it. */
+    /** The Any is in the listener itself, or one or two nodes below it. */
     static Stream<Schema> schemas() {
         return Stream.of(
                 Merging.DEEP,
+                Merging.deep().child("sample.gateway.Listener.chains").build(),
                 Merging.deep()
                         .child("sample.gateway.Listener.chains")
                         .child("sample.gateway.Chain.filters", "name")

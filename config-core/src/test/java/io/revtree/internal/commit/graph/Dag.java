@@ -51,7 +51,8 @@ public final class Dag {
         return write(List.of(parent.id()), parent.sequence() + 1, Math.max(now, parent.time()), parent);
     }
 
-    CommitObject commits(CommitObject parent, int count) {
+    /** Adds a line of commits, and returns the last one. */
+    public CommitObject commits(CommitObject parent, int count) {
         CommitObject at = parent;
         for (int i = 0; i < count; i++) {
             at = commit(at);

@@ -9,6 +9,7 @@ import io.revtree.internal.commit.graph.Dag;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.RefSnapshot;
+import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.refs.TagRef;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 
 /** Tests the selection of commits on random branches and merges, against a model that follows every parent. */
 class RetentionWalkTest {
@@ -71,6 +73,49 @@ class RetentionWalkTest {
         store.close();
     }
 
+    @Test
+    void aTagForLaterCommitsKeepsThoseOfItsOwnBranchOnly() {
+        try (KvStore store = KvStores.open("memory:")) {
+            dag = new Dag(store);
+            CommitObject fork = dag.create();
+            CommitObject held = dag.commits(fork, 5);
+            setHead(store, "main", dag.commits(held, 3), 0);
+            setHead(store, "other", dag.commits(fork, 20), 0);
+            String tag = TagRef.PREFIX + "~deadline/1" + SideRefs.SINCE;
+            store.compareAndSetRef(tag, null, new TagRef(held.id(), null, 0, 1).value());
+
+            assertThat(keptByLatest(store))
+                    .as("the tagged commit and three later ones, the other head, and the merge base")
+                    .isEqualTo(6);
+        }
+    }
+
+    @Test
+    void theCommitOfAPendingBranchIsKeptUnlessItsHistoryIsGone() {
+        try (KvStore store = KvStores.open("memory:")) {
+            dag = new Dag(store);
+            CommitObject head = dag.commits(dag.create(), 2);
+            CommitObject between = dag.commits(head, 1);
+            setHead(store, "main", head, 0);
+            setHead(store, "pending", dag.commits(between, 2), Long.MAX_VALUE);
+            assertThat(keptByLatest(store)).isEqualTo(2);
+
+            store.deleteBlobs(List.of(between.id()), store.moment());
+            assertThat(keptByLatest(store)).isEqualTo(1);
+        }
+    }
+
+    private static void setHead(KvStore store, String branch, CommitObject head, long pendingUntil) {
+        store.compareAndSetRef(
+                HeadRef.PREFIX + branch, null, new HeadRef(head.id(), head.sequence(), 0, 1, pendingUntil).value());
+    }
+
+    private static long keptByLatest(KvStore store) {
+        return new RetentionWalk(Dag.commits(store), HistoryCuts.NONE, Retention.latestAndTagged())
+                .of(RefSnapshot.read(store), progress -> {})
+                .kept();
+    }
+
     /** Returns a random retention that unites up to {@code unions} others, some with a rule for one branch. */
     private Retention any(Random random, int unions) {
         if (unions > 0 && random.nextInt(3) == 0) {
@@ -106,6 +151,15 @@ class RetentionWalkTest {
             assertThat(history.all(List.of(one)).collect(Collectors.toSet()))
                     .as("seed %d: ancestors of %s", seed, one.id())
                     .isEqualTo(before);
+        }
+        Set<BlobId> keptIds = kept.stream().map(CommitObject::id).collect(Collectors.toSet());
+        for (CommitObject one : kept) {
+            if (Set.copyOf(one.parents()).size()
+                    == one.parents().size()) { // only this model merges a commit with itself
+                assertThat(walk.cuts().at(one.id()) != null)
+                        .as("seed %d: %s is a cut exactly if it has lost a parent", seed, one.id())
+                        .isEqualTo(!keptIds.containsAll(one.parents()));
+            }
         }
         Set<CommitObject> due = new HashSet<>(roots);
         heads.forEach((branch, head) -> due.addAll(byRule(retention.rule(branch), head)));
