@@ -20,6 +20,7 @@ import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.TargetQuery;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -169,7 +170,7 @@ public final class LedgerScript implements LongFunction<List<String>> {
                                     edit.observed(each, random.nextBoolean() ? "drift" : null, random.nextBoolean()));
                 case 23 -> {
                     if (random.nextInt(6) == 0) {
-                        edit.markAsCopy(0);
+                        markAsCopy(edit);
                     } else {
                         edit.overdue(call, "late");
                     }
@@ -193,6 +194,19 @@ public final class LedgerScript implements LongFunction<List<String>> {
                             call.movedFrom(),
                             call.attempt().count(),
                             call.attempt().isCertain()));
+        }
+    }
+
+    /** Calls {@link LedgerEdit#markAsCopy}, whose name is {@code distrust} in release 0.4. */
+    private static void markAsCopy(LedgerEdit edit) {
+        Method method = Stream.of(LedgerEdit.class.getMethods())
+                .filter(each -> List.of("markAsCopy", "distrust").contains(each.getName()))
+                .findFirst()
+                .orElseThrow();
+        try {
+            method.invoke(edit, 0L);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
         }
     }
 }
