@@ -3,6 +3,9 @@ package io.revtree.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +40,15 @@ class ImportTest {
         revtree.run("get", "/notes").prints("{\"text\":\"only\"}");
         importYaml("[]", "/devices").removesNodes("and others");
         revtree.run("ls", "/devices").prints();
+    }
+
+    @Test
+    void aRemovalBehindThousandsOfOtherChangesIsNoted() {
+        IntFunction<String> devices = vlan -> IntStream.range(0, 2_100)
+                .mapToObj(i -> "- {id: d" + i + ", vlan: " + vlan + "}\n")
+                .collect(Collectors.joining());
+        importYaml(devices.apply(1) + "- id: newest", "/devices").removesNodes("and others");
+        importYaml(devices.apply(2), "/devices").removesNodes("removed 1 node ", "(/devices/newest)");
     }
 
     @Test

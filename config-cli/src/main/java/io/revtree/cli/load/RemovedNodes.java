@@ -9,6 +9,7 @@ import io.revtree.service.Outcome;
 import io.revtree.service.TreeService;
 import io.revtree.service.TreeState;
 import io.revtree.service.TypedPath;
+import io.revtree.service.request.DiffRequest;
 import io.revtree.service.text.Text;
 import io.revtree.store.StoreException;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.function.UnaryOperator;
 
 /** The note on the nodes that an import has removed. An outdated file lacks the newer ones, and a reconciler then wipes their devices. */
 final class RemovedNodes {
-    /** The number of changes that are read, so that a large import does not read itself again. */
-    private static final int CHANGES_MAX = 2_000;
+    private long count;
+    private String first = "";
 
     private RemovedNodes() {}
 
@@ -27,26 +28,28 @@ final class RemovedNodes {
         if (commit == null || outcome.proposal() != null) {
             return List.of();
         }
-        List<ConfigChange> changes;
+        String parent = commit.id() + "~1";
+        RemovedNodes removed = new RemovedNodes();
         try {
-            changes = isEmpty(service.at(commit.id() + "~1"), place)
-                    ? List.of()
-                    : service.summary(commit, null, CHANGES_MAX);
+            if (!isEmpty(service.at(parent), place)) {
+                service.diff(new DiffRequest(parent, commit.id().toString(), place, false))
+                        .changes()
+                        .forEach(removed::add);
+            }
         } catch (ConfigException | StoreException e) {
             return List.of(); // the commit must not appear to fail
         }
-        List<String> paths = changes.stream()
-                .filter(change -> change.kind() == ChangeKind.REMOVE)
-                .map(ConfigChange::path)
-                .sorted()
-                .toList();
-        return paths.isEmpty()
+        return removed.count == 0
                 ? List.of()
-                : List.of("removed " + (changes.size() == CHANGES_MAX ? "at least " : "")
-                        + Text.count(paths.size(), "node", "nodes")
-                        + " that the input lacks (" + Text.plain(paths.get(0)) + (paths.size() > 1 ? " and others" : "")
-                        + "); to take the import back, run "
-                        + nextCommand.apply("revert " + commit.id()));
+                : List.of("removed " + Text.count(removed.count, "node", "nodes") + " that the input lacks ("
+                        + Text.plain(removed.first) + (removed.count > 1 ? " and others" : "")
+                        + "); to take the import back, run " + nextCommand.apply("revert " + commit.id()));
+    }
+
+    private void add(ConfigChange change) {
+        if (change.kind() == ChangeKind.REMOVE && count++ == 0) {
+            first = change.path();
+        }
     }
 
     /** Returns whether a place has no nodes below it, so that a first import can remove none. */
