@@ -12,7 +12,8 @@ from one_host import PLAY_HOSTS, around
 from tree_inventory import TEMPLATE, Node, Refusal, add_hosts, as_template, is_sealed
 
 NAMES_MAX = 10
-OF_FLEET = {"groups", "hostvars", "vars", "query", "q", *PLAY_HOSTS}  # the names by which a template reaches other hosts
+# The names by which a template reaches other hosts.
+OF_FLEET = {"groups", "hostvars", "vars", "query", "q", "inventory_hostnames", *PLAY_HOSTS}
 
 
 class Verdict(Enum):
@@ -22,7 +23,8 @@ class Verdict(Enum):
 
 
 def used_names() -> set[str]:
-    """Returns a set that collects the variables and functions of all templates that are rendered from now on."""
+    """Returns a set that collects the variables, functions and lookups of all templates that are rendered from now on."""
+    from ansible.plugins.loader import lookup_loader
     from jinja2.runtime import Context
     names: set[str] = set()
 
@@ -30,7 +32,13 @@ def used_names() -> set[str]:
         names.add(name)
         return original(name)
 
+    def load(original: Any, plugins: Any, name: str, *args: Any, **named: Any) -> Any:
+        if plugins is lookup_loader:
+            names.add(name.rpartition(".")[2])
+        return original(name, *args, **named)
+
     around(Context, "resolve_or_missing", resolve)
+    around(type(lookup_loader), "get", load)
     return names
 
 

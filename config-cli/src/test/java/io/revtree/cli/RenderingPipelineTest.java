@@ -270,6 +270,8 @@ class RenderingPipelineTest extends AnsibleLab {
             {{ motd }}                      | 0
             {{ motd }} {{ hostvars.h2.mtu }} | 1
             {{ motd }} {% include 'peers.j2' %} | 1
+            {{ motd }} {{ lookup('ansible.builtin.inventory_hostnames', 'web') }} | 1
+            {{ motd }} {{ lookup('vars', 'groups').web }} | 1
             """)
     void anotherHostsChangeVoidsTheApprovalOnlyIfATemplateReadsOtherHosts(String text, int voided) throws Exception {
         template(text);
