@@ -119,7 +119,7 @@ class ConvertingMigrationTest extends MigratedTrees {
         assertThat(root.diff("main~1", "main").schemaChanges())
                 .extracting(SchemaChange::text)
                 .contains(
-                        "~ values of t.Dev.mtu: moved to bgp.size (field 1), from int32 to string",
+                        "~ values of t.Dev.mtu: moved to bgp.size (field 20.1), from int32 to string",
                         "~ values of t.Dev.legacy: from string to enum, 'x' as 'MODE_X'");
     }
 

@@ -13,6 +13,7 @@ import io.revtree.internal.proto.rewrite.MigrationProtos.Rewrite;
 import io.revtree.internal.proto.rewrite.MigrationProtos.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The decoding of a stored {@link Rewrite}, and the facts about its steps that need no values. */
@@ -99,7 +100,8 @@ public final class Steps {
         Place to = step.getTo();
         List<String> parts = new ArrayList<>();
         if (!from.getNumbersList().equals(to.getNumbersList())) {
-            parts.add("moved to " + to.getPath() + " (field " + to.getNumbers(to.getNumbersCount() - 1) + ")");
+            String numbers = to.getNumbersList().stream().map(String::valueOf).collect(Collectors.joining("."));
+            parts.add("moved to " + to.getPath() + " (field " + numbers + ")");
         }
         if (isThroughJson(step)) {
             parts.add("keep their JSON in the new type");
