@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the error of the last call, or the description of drift, without secrets; null for none
  * @param nextTry the time of the next call after a failure; null in other states
  * @param lastAttempt the time at which the last call failed; null if no call has failed since the last success
- * @param held why a due target gets no call, such as {@code waits for the window}; null if no roll-out or window holds it
+ * @param held why a due target gets no call, such as {@code waits for the window}; null if no roll-out, window or absent old path holds it
  * @param notFetched whether only its agent, or a free slot, is missing for a call; null for a reconciler without agents
  * @param isAbsent whether its agent has not asked for 90 seconds, or its driver has not reached the device
  * @param lastSeen when its agent last asked, up to a minute behind; null for never, and without agents

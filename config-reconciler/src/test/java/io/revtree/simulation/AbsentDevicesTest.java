@@ -172,4 +172,26 @@ class AbsentDevicesTest {
             assertThat(fleet.reconcilers().status(PUSH).hasArrived()).isTrue();
         });
     }
+
+    @Test
+    void aRenamedDeviceWhoseOldNameIsGoneIsNotExcusedAndNamesTheWayOn() throws InterruptedException {
+        fleet.run(3, push -> push.excuseAbsent(true), () -> {
+            fleet.off.add("s0");
+            fleet.root().move(path("s0"), path("t"));
+            fleet.callsIn(15);
+            String commit = fleet.commitWithin(
+                    600, PUSH, edits -> List.of("s1", "t").forEach(name -> edits.setField(path(name), "vlan", 2)));
+
+            assertThat(fleet.callsIn(60)).isEqualTo("s1");
+            assertThat(deadline(commit).state()).isEqualTo(DeadlineStatus.State.WAITING);
+            assertThat(fleet.arrival(commit).stragglers()).containsExactly(path("t"));
+            assertThat(fleet.status("t").held())
+                    .contains("waits for the removal of " + path("s0"), "retry push " + path("s0") + " --give-up");
+
+            fleet.reconcilers().giveUp(PUSH, path("s0"));
+
+            assertThat(fleet.callsIn(60)).isEqualTo("t");
+            assertThat(deadline(commit).state()).isEqualTo(DeadlineStatus.State.CONFIRMED);
+        });
+    }
 }

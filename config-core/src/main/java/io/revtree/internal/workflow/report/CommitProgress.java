@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.report;
 
+import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.due.Records;
 import io.revtree.internal.workflow.due.Step;
 import io.revtree.internal.workflow.plan.Carrier;
@@ -87,11 +88,12 @@ final class CommitProgress {
                 || (carrier != null && carrier.load().since() <= at);
     }
 
-    /** A device that has fallen silent after its call is never excused. */
+    /** A device that has fallen silent after its call is never excused. Nor is a new path that waits for a move: it may well answer. */
     static boolean isExcused(Records records, TargetState row) {
         if (!records.header().getExcusesAbsent()
                 || row.isApplied()
                 || !records.isAbsent(row)
+                || Handovers.isWaiting(records, row)
                 || (row.trouble().attempts() > 0 && !row.trouble().isAbsence())) {
             return false;
         }

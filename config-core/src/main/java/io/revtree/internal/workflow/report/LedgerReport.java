@@ -14,6 +14,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.SetState;
+import io.revtree.internal.workflow.device.Handovers;
 import io.revtree.internal.workflow.due.CommitState;
 import io.revtree.internal.workflow.due.Read;
 import io.revtree.internal.workflow.due.Records;
@@ -399,7 +400,7 @@ public final class LedgerReport {
         }
         var applied = result != null && result.hasApplied() ? result.getApplied() : null;
         TargetState row = Objects.requireNonNullElse(pending, TargetState.applied(path));
-        String held = records.isHeld(row, clock) ? rollouts().whyHeld(row, visible.isAll()) : null;
+        String held = whyHeld(row);
         State state = pending == null ? applied() : held != null ? State.DUE : state(pending, hasInstance);
         String shared = pending == null ? whyShared(path) : null;
         return new TargetStatus(
@@ -421,6 +422,21 @@ public final class LedgerReport {
                 records.hasAgents() ? pending != null && isNotFetched(pending) : null,
                 records.isAbsent(row),
                 records.sightings().lastSeen(path));
+    }
+
+    private @Nullable String whyHeld(TargetState row) {
+        String oldPath = records.givers(row)
+                .filter(giver -> giver.trouble().isAbsence())
+                .map(TargetState::path)
+                .findFirst()
+                .orElse(null);
+        if (oldPath == null || !Handovers.isWaiting(records, row)) {
+            return records.isHeld(row, clock) ? rollouts().whyHeld(row, visible.isAll()) : null;
+        }
+        return visible.has(oldPath)
+                ? "waits for the removal of " + oldPath + "; to go on without it: revtree retry " + name + " " + oldPath
+                        + " --give-up"
+                : "waits for the removal of its old path";
     }
 
     private boolean isNotFetched(TargetState row) {
