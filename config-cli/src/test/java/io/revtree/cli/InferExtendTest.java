@@ -431,4 +431,20 @@ class InferExtendTest {
                 .contains("a.yaml is empty")
                 .doesNotContain("likewise");
     }
+
+    @Test
+    void aFolderOfApplyIsReadWithoutItsManifestAndAppliedAfterwards() {
+        file("in/hosts/a.yaml", "vlan: 1");
+        file("in/hosts/revtree.yaml", "vlan: 2");
+        shell.adopt("in");
+        shell.run("revtree export --dir in --split '/hosts/*' --force");
+        shell.run("revtree set /hosts/revtree vlan=3");
+        file("in/hosts/a.yaml", "{vlan: 1, mtu: 9000}");
+
+        Result extended = shell.extend("in");
+
+        assertThat(extended.out()).contains("int32 mtu").doesNotContain("patterns");
+        assertNative("/hosts/a", "{vlan: 1, mtu: 9000}");
+        assertNative("/hosts/revtree", "{vlan: 3}");
+    }
 }

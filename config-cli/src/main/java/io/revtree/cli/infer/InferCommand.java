@@ -10,13 +10,16 @@ import io.revtree.cli.layers.InheritOptions;
 import io.revtree.cli.proto.InferenceStamp;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
+import io.revtree.service.folder.Manifest;
 import io.revtree.service.text.Text;
 import io.revtree.service.value.Arguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -129,10 +132,16 @@ public final class InferCommand extends ServiceCommand {
             condition = "the schema has several files, so ";
             commands.addAll(schema.migrationCommands(this::onBranch, keyOption()));
         }
+        Set<String> folders = new LinkedHashSet<>();
         for (InferredChild child : schema.children()) {
             for (String key : schema.absentLayers(child)) {
                 commands.add(onBranch("add /" + child.name() + " "
                         + Arguments.quoted(child.key().get(0) + "=" + key)));
+            }
+            Path folder = child.source().resolve("..").normalize();
+            if (isExtension && Manifest.isIn(folder)) { // an import would overwrite the hotfixes that apply keeps
+                folders.add(folder.toString().isEmpty() ? "." : folder.toString());
+                continue;
             }
             List<String> words = new ArrayList<>(
                     List.of("import", child.source().toString(), path == null ? "/" + child.name() : path));
@@ -144,6 +153,7 @@ public final class InferCommand extends ServiceCommand {
             }
             commands.add(onBranch(words.stream().map(Arguments::quoted).collect(Collectors.joining(" "))));
         }
+        folders.forEach(folder -> commands.add(onBranch("apply " + Arguments.quoted(folder))));
         ExtendedSchema.list(condition + "the next commands are", commands, terminal());
     }
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 /** A finding about some places that the owner of an inferred schema should know before the import. */
 enum InferenceNote {
     SKIPPED("skipped, as neither YAML, JSON nor CSV"),
+    BESIDE_CONTAINERS("skipped, as not directly in a container of the root; add the new fields of these nodes by hand"),
     TABLE("guesses about tables"),
     MARKUP("files whose first line, such as #cloud-config, or whose tag !!binary is not kept"),
     ADDED_KEY("keys that are added from the names of the files, and that the native form leaves out"),

@@ -17,6 +17,7 @@ import io.revtree.internal.bridge.PathDeclaration;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.json.JsonSource;
 import io.revtree.service.folder.DocumentFiles;
+import io.revtree.service.folder.Manifest;
 import io.revtree.service.table.Cells;
 import io.revtree.service.table.CsvTable;
 import io.revtree.service.table.CsvTable.Row;
@@ -101,7 +102,9 @@ final class InputScan {
         } catch (IOException e) {
             return false;
         }
-        if (Files.isDirectory(path)) {
+        if (target == null && Manifest.isIn(path)) {
+            appliedFolder(path, tables);
+        } else if (Files.isDirectory(path)) {
             directory(path, target, tables);
         } else if (DocumentFiles.isDocument(path)) {
             reader.read(path, text -> children.add(document(path, text, nameFor(path, target))));
@@ -111,6 +114,20 @@ final class InputScan {
             return false;
         }
         return true;
+    }
+
+    /** Reads the containers of the root from a folder of {@code apply}. Its other files would become new containers of the root. */
+    private void appliedFolder(Path folder, Function<String, TableFile> tables) {
+        List<Path> others = new ArrayList<>();
+        for (Path entry : DocumentFiles.entries(folder)) {
+            if (Files.isDirectory(entry)) {
+                directory(entry, nameFor(entry, null), tables);
+                DocumentFiles.entries(entry).stream().filter(Files::isDirectory).forEach(others::add);
+            } else if (DocumentFiles.isDocument(entry) && !entry.endsWith(Manifest.FILE)) {
+                others.add(entry);
+            }
+        }
+        others.forEach(other -> notes.accept(InferenceNote.BESIDE_CONTAINERS, other.toString()));
     }
 
     private void directory(Path directory, @Nullable String target, Function<String, TableFile> tables) {

@@ -10,9 +10,14 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.proto.json.InvalidJsonException;
 import io.revtree.internal.proto.json.TextPosition;
 import io.revtree.internal.proto.json.ValuePositions;
+import io.revtree.service.text.InputException;
 import io.revtree.service.text.InputFaults;
 import io.revtree.service.text.Json;
+import io.revtree.service.text.TextInput;
 import io.revtree.service.yaml.YamlText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +52,16 @@ public record Manifest(
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     static final String HEADER =
             "# The nodes that match these patterns have files in this folder. See: revtree plan --help\n";
+
+    /** Returns whether a directory has a valid manifest. In any other, a file of that name belongs to a node with the key revtree. */
+    public static boolean isIn(Path directory) {
+        Path file = directory.resolve(FILE);
+        try {
+            return Files.isRegularFile(file) && parse(TextInput.read(file), FILE, new InputFaults()) != null;
+        } catch (IOException | InputException e) {
+            return false;
+        }
+    }
 
     /** Reads a manifest, and returns null after adding its errors. */
     static @Nullable Manifest parse(String text, String file, InputFaults faults) {
