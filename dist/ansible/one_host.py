@@ -105,6 +105,7 @@ class HostRun:
         self.scratch = scratch
         self.has_tasks = False
         self.changed: list[str] = []
+        self.notified: dict[str, None] = {}  # the handlers, in their order
         self.failed: list[str] = []
         self.unreachable: list[str] = []
         self.contact = mmap.mmap(-1, 1)  # shared with Ansible's forked workers
@@ -168,6 +169,8 @@ class HostRun:
         place = f"task '{name}' ({os.path.relpath(task.get_path() or '.')}) on {task.delegate_to or result._host.name}"
         if values.get("changed") and task.action.rpartition(".")[2] not in ("group_by", "add_host"):
             self.changed.append(place)
+            handlers = (task.get_ds() or {}).get("notify") or task.notify or []
+            self.notified.update(dict.fromkeys([handlers] if isinstance(handlers, str) else handlers))
         if event == "v2_runner_on_unreachable":
             self.unreachable.append(f"{place}: {reason(values)}")
         elif event == "v2_runner_on_failed" and not named.get("ignore_errors"):

@@ -234,7 +234,7 @@ class AnsibleDriverTest extends AnsibleLab {
             2  | no_log             | {hosts: web, tasks: [{fail: , no_log: true}]}
             2  | no_such_module     | {hosts: web, tasks: [no_such_module: ]}
             2  | missing.yml        | {hosts: web, tasks: [include_tasks: missing.yml]}
-            65 | task 'restart'     | {hosts: web, tasks: [{raw: echo, notify: restart}], handlers: [{name: restart, fail: }]}
+            65 | without the handlers 'restart', so do their work first: task 'restart' | {hosts: web, tasks: [{raw: echo, notify: restart}], handlers: [{name: restart, fail: }]}
             2  | --read /groups/all | {hosts: localhost, tasks: [debug: {var: role is defined}]}
             65 | has no task for h1 | {hosts: db, tasks: [ping: ]}, {hosts: localhost, tasks: [debug: ]}
             0  | ''                 | {hosts: web, tasks: [{fail: , ignore_errors: true}, {block: [fail: ], rescue: [debug: ]}]}
