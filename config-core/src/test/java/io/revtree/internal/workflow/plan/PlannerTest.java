@@ -7,6 +7,7 @@ import static io.revtree.internal.workflow.plan.ModelFleet.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -412,6 +413,102 @@ class PlannerTest {
         ALL.forEach(fleet.planner::free);
         fleet.planner.restart();
         assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
+    void theWayBackNeedsNoWaveAfterARestart() {
+        fleet.set(ALL, "a", HARMFUL);
+        fleet.run();
+        fleet.switchOff(CANARY);
+        fleet.revert();
+        fleet.planner.restart();
+        assertThat(fleet.state.carriers.values()).singleElement().matches(Carrier::isFree);
+    }
+
+    @Test
+    void aChangeThatComesDuringTheSoakDoesNotPassWithTheWave() {
+        fleet.set(CANARY, "a", "1");
+        fleet.open();
+        fleet.set(CANARY, "b", "2");
+        assertThat(fleet.planner.closeWave(null)).isTrue();
+        assertThat(fleet.state.carriers.values())
+                .flatExtracting(Carrier::changes)
+                .extracting(Change::place)
+                .containsExactly("b");
+    }
+
+    @Test
+    void aWaveWithoutACallHasPassedNothing() {
+        fleet.set(ALL, "a", "1");
+        fleet.open(0);
+        assertThat(fleet.planner.closeWave(null)).isFalse();
+        assertThat(fleet.run()).containsExactly(1, 1, 18);
+    }
+
+    @Test
+    void skippingASoakPassesTheCanaryAndSkippingNothingSaysSo() {
+        fleet.set(ALL, "a", "1");
+        fleet.open();
+        assertThat(fleet.planner.skip(2)).isFalse();
+        assertThat(fleet.planner.skip(1)).isTrue();
+        assertThat(fleet.state.carriers.keySet()).containsExactlyElementsOf(hosts(1, 20));
+        assertThat(fleet.state.batches.values())
+                .flatExtracting(Batch::waves)
+                .extracting(Batch.Tally::passed)
+                .containsExactly(1L);
+    }
+
+    @Test
+    void skippingAHaltDoesNotPassACanaryThatHasRefusedTheChange() {
+        fleet.set(ALL, "a", REFUSED);
+        fleet.run();
+        assertThat(fleet.planner.skip(1)).isTrue();
+        assertThat(fleet.state.halts).isEmpty();
+        assertThat(fleet.state.carriers.get("h000")).matches(canary -> canary.hasFailed(Failure.Cause.REFUSED));
+    }
+
+    @Test
+    void aRetryDoesNotEndTheStopOfAnAdmin() {
+        fleet.set(ALL, "a", "1");
+        fleet.wave();
+        fleet.planner.stop(1, "stopped by anna");
+        fleet.planner.retry(host -> true);
+        assertThat(fleet.run()).isEmpty();
+        fleet.planner.endHalts();
+        fleet.run();
+        assertThat(fleet.behind()).isEmpty();
+    }
+
+    @Test
+    void theOutputOfAFailedCheckIsForgottenForANewSecret() {
+        fleet.set(ALL, "a", HARMFUL);
+        fleet.run();
+        fleet.planner.forgetTexts("removed");
+        assertThat(fleet.state.halts.values()).extracting(Halt::error).containsExactly("removed");
+    }
+
+    @Test
+    void changesNameNoCommitAfterAResetOfTheBranch() {
+        fleet.set(CANARY, "a", "1");
+        fleet.planner.forgetCommits();
+        assertThat(fleet.state.carriers.values())
+                .flatExtracting(Carrier::changes)
+                .extracting(Change::commit)
+                .containsExactly(0L);
+    }
+
+    @Test
+    void aReadThatACallRevealsPassesWithIt() {
+        fleet.set(CANARY, "a", "1");
+        fleet.open();
+        fleet.set(CANARY, "b", "2");
+        fleet.set(CANARY, "c", "3");
+        fleet.planner.sentAlso(
+                "h000", Set.of(Change.of(Change.Kind.FIELD, "b", "b", "2").id()));
+        assertThat(fleet.state.carriers.values())
+                .flatExtracting(Carrier::sent)
+                .extracting(Change::place)
+                .containsExactly("a", "b");
     }
 
     @Test
