@@ -11,6 +11,7 @@ import io.revtree.TransactionId;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.refs.ExpiringRef;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
@@ -134,5 +135,38 @@ class BranchMergeTest {
             release.countDown();
             threads.shutdownNow();
         }
+    }
+
+    @Test
+    void theMergeBaseIsSearchedAgainIfTheBranchHasGainedAnAncestorOfTheMergedCommit() {
+        Branch topic = branches.create("topic", main.head().commit());
+        add(topic, "topic");
+        CommitObject shared = add(branches.create("side", add(main, "own")), "shared");
+        CommitObject from =
+                topic.commit(info("merge"), merge(topic, shared)).next().commit();
+        BranchMerge merge = merge(main, from);
+        BranchUpdate unused = merge.onto(main.head());
+
+        assertThat(main.commit(info("merge"), merge(main, shared)).forward()).isTrue();
+        ConfigPath path = ConfigPath.parse("/adapters/shared");
+        main.commit(info("remove"), head -> new BranchUpdate.Change(head.tree().remove(path)));
+
+        assertThat(main.commit(info("merge"), merge).next().tree().count(ConfigPath.parse("/adapters")))
+                .as("own and topic")
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aMergeReleasesItsPin() {
+        CommitObject from = add(branches.create("topic", main.head().commit()), "topic");
+        try (PinnedMerge merge = new PinnedMerge(repository, main, from, CommitKeys.NONE, ThreeWayMerge.UNDECIDED)) {
+            main.commit(info("merge"), merge);
+            assertThat(store.listRefs(ExpiringRef.PREFIX)).hasSize(1);
+        }
+        assertThat(store.listRefs(ExpiringRef.PREFIX)).isEmpty();
+    }
+
+    private BranchMerge merge(Branch into, CommitObject from) {
+        return new BranchMerge(repository, into, from, CommitKeys.NONE, ThreeWayMerge.UNDECIDED);
     }
 }

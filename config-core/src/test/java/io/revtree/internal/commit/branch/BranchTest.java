@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.CommitWithdrawnException;
 import io.revtree.ConfigPath;
+import io.revtree.PrunedRevisionException;
 import io.revtree.TransactionId;
 import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.proto.schema.Declarations;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -259,5 +263,66 @@ class BranchTest {
         TreeSettings.Builder settings = new TreeSettings.Builder();
         settings.commitTimeout = timeout;
         return settings.build();
+    }
+
+    private static CommitAttempt announced(String id, Consumer<Draft> announcer) {
+        return new CommitAttempt() {
+            @Override
+            public BranchUpdate onto(BranchHead head) {
+                return add(head, id);
+            }
+
+            @Override
+            public Consumer<Draft> announcer() {
+                return announcer;
+            }
+        };
+    }
+
+    @Test
+    void aCommitWhoseAnnouncementIsInDoubtIsNotSent() {
+        assertThatThrownBy(() -> main.commit(info(), announced("x", draft -> {
+                    throw new UnknownOutcomeException("no answer");
+                })))
+                .isInstanceOf(StoreUnavailableException.class)
+                .hasMessageContaining("nothing was committed");
+
+        assertThat(main.refresh().commit().sequence()).isZero();
+        assertThat(commit(main, "y").sequence()).isOne();
+    }
+
+    @Test
+    void aCommitWhoseBaseIsPrunedBeforeItsAnnouncementIsDraftedAgain() {
+        Branch other = new Branches(open(store, TreeSettings.standard()), CommitFollower.NONE).open("main");
+        List<Long> bases = new ArrayList<>();
+
+        Draft landed = main.commit(info(), announced("x", draft -> {
+            bases.add(draft.base().commit().sequence());
+            if (bases.size() == 1) {
+                commit(other, "y");
+                throw new PrunedRevisionException("the base was pruned");
+            }
+        }));
+
+        assertThat(bases).containsExactly(0L, 1L);
+        assertThat(main.refresh().commit()).isEqualTo(landed.next().commit());
+    }
+
+    @Test
+    void aFastForwardWhoseRequestWasLostIsNotTakenForLandedWhenAnotherWriterHasCommitted() {
+        Branch other = new Branches(open(store, TreeSettings.standard()), CommitFollower.NONE).open("main");
+        CommitObject topic = commit(branches.create("topic", main.head().commit()), "topic");
+        BranchMerge merge = new BranchMerge(repository, main, topic, CommitKeys.NONE, ThreeWayMerge.UNDECIDED);
+
+        Draft landed = main.commit(info(), head -> {
+            if (head.commit().sequence() == 0) {
+                commit(other, "y");
+                store.fail(Call.PUBLISH, 1, Fault.LOST_REQUEST);
+            }
+            return merge.onto(head);
+        });
+
+        assertThat(landed.next().commit().parents()).hasSize(2).contains(topic.id());
+        assertThat(main.refresh().commit()).isEqualTo(landed.next().commit());
     }
 }

@@ -155,6 +155,26 @@ class GroupCommitStepsTest {
     }
 
     @Test
+    void aBatchDoesNotTakeTheHeadBackBehindANewerOneThatWasRead() {
+        List<PendingCommit> batch = publish(draft(enter(), 0));
+        adopt(2);
+
+        land(batch, 1);
+
+        assertThat(group.head()).isSameAs(heads.get(2));
+    }
+
+    @Test
+    void aDraftAfterAWithdrawnOneIsBasedOnTheBatchThatIsBeingPublished() {
+        publish(draft(enter(), 0));
+        PendingCommit withdrawn = draft(enter(), 1);
+        Thread.currentThread().interrupt();
+        assertThat(group.next(withdrawn)).isEqualTo(Step.RETURN);
+
+        assertThat(draft(enter(), 1).state).isEqualTo(PendingCommit.State.READY);
+    }
+
+    @Test
     void aDeferredBatchIsMadeAgainWithTheDraftsAboveItAndHasLostNothing() {
         PendingCommit first = draft(enter(), 0);
         List<PendingCommit> batch = publish(first);
