@@ -4,14 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Campus;
+import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.ledger.Assignment;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pauses, and the limit of the rate. */
 class BrakesTest extends Campuses {
@@ -90,6 +100,65 @@ class BrakesTest extends Campuses {
         root.reconcilers().resume("push");
         await(() -> status(root).paused() != null);
         assertThat(calls()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        5  | 2 | false |
+        5  | 3 | false | 3 of 5 targets are being removed or moved, which is too few for the brake
+        5  | 3 | true  |
+        2  | 1 | false |
+        10 | 5 | false | 5 of 10 targets are being removed or moved, which is too few for the brake
+        10 | 6 | false |
+        """)
+    void removalsOfHalfTheTargetsGetAWarningUnlessTheyAreAllowedOrBraked(
+            int targets, int removed, boolean isAllowed, @Nullable String warning) {
+        ConfigRoot root = create(targets);
+        Ledger ledger = register(root, "none");
+        ledger.edit(false, edit -> edit.begin(paths(targets), HANG).forEach(edit::succeeded));
+
+        remove(root, 0, removed);
+
+        assertThat(warning(ledger, Long.MAX_VALUE, isAllowed)).isEqualTo(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2 | 9 | none |
+        3 | 9 | none | 3 of 5 targets are failing, and the calls go on
+        3 | 3 | none |
+        3 | 9 | 100% |
+        """)
+    void failuresOfHalfTheTargetsGetAWarningUnlessAPauseOrWavesStopThem(
+            int failing, int pauseAfter, String waves, @Nullable String warning) {
+        Ledger ledger = register(create(5), waves);
+        ledger.edit(false, edit -> {
+            edit.advanceRollouts();
+            List<Assignment> calls = edit.begin(paths(5), HANG);
+            calls.subList(0, failing).forEach(call -> edit.failed(call, "failed", HANG, true));
+            calls.subList(failing, 5).forEach(edit::succeeded);
+        });
+
+        assertThat(warning(ledger, pauseAfter, false)).isEqualTo(warning);
+    }
+
+    private static Ledger register(ConfigRoot root, String waves) {
+        return Bridge.CORE.register(
+                root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
+    }
+
+    private static List<String> paths(int targets) {
+        return IntStream.range(0, targets).mapToObj(i -> path("s" + i)).toList();
+    }
+
+    private static @Nullable String warning(Ledger ledger, long pauseAfter, boolean allowsMassRemoval) {
+        var limits = new CallLimits(1, HANG, HANG, HANG, 1, pauseAfter, allowsMassRemoval, false);
+        AtomicReference<@Nullable String> warning = new AtomicReference<>();
+        ledger.edit(false, edit -> {
+            edit.applyBrakes(limits);
+            warning.set(edit.unbraked(limits));
+        });
+        return warning.get();
     }
 
     @Test

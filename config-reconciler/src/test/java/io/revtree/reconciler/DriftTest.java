@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.call.DeclaredReads;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.reconciler.Reconciler.OnDrift;
 import io.revtree.status.TargetStatus.State;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,6 +63,29 @@ class DriftTest extends Campuses {
         root.reconcilers().retryAll("push");
 
         assertThat(arrived(root)).containsExactly("s1", "s2");
+    }
+
+    @Test
+    void anotherFormOfTheInputDoesNotRepairADriftedTarget() {
+        ConfigRoot root = create(2);
+        Ledger ledger = registerProgram(root, false);
+        ledger.edit(false, edit -> {
+            edit.repeatOutdatedCalls();
+            edit.begin(List.of(path("s0"), path("s1")), HANG).forEach(edit::succeeded);
+            edit.observed(edit.observations("", 1, path -> false).get(0), "has another VLAN", false);
+        });
+
+        registerProgram(root, true).edit(false, LedgerEdit::repeatOutdatedCalls);
+
+        assertThat(status(root, "s0").state()).isEqualTo(State.DRIFTED);
+        assertThat(status(root, "s1").state()).isEqualTo(State.DUE);
+    }
+
+    private static Ledger registerProgram(ConfigRoot root, boolean isNative) {
+        RolloutPolicy policy = RolloutPolicy.STORED
+                .withProgram(new DeclaredReads(List.of(), false), List.of())
+                .withNativeForm(isNative);
+        return Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, policy, null);
     }
 
     @Test

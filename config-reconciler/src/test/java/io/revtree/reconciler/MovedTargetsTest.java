@@ -15,6 +15,7 @@ import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.Deadline;
+import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
 import java.io.IOException;
@@ -378,6 +379,29 @@ class MovedTargetsTest extends Campuses {
         assertThat(removal.readApplied(null)).isEqualTo(device("m", succeeds ? 3 : 1));
         assertThat(status(root, "a").state()).isEqualTo(earlier);
         assertThat(status(root, "b").state()).isEqualTo(State.DUE);
+    }
+
+    /** A frozen instance makes its call for m after another has applied the steps. A removal of m would wipe the device of a. */
+    @ParameterizedTest
+    @CsvSource({"~m, m", "-m, -m", "m>a, a", "m>a a>b, b", "m>a +m, a m", "m>a a>m, m"})
+    void aLateCallRepeatsTheTargetThatHasItsDeviceNow(String steps, String repeated) {
+        running.close();
+        Ledger ledger = Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+        commit(root, "~m");
+        List<Assignment> late = new ArrayList<>();
+        ledger.edit(false, edit -> late.addAll(edit.begin(List.of(path("m")), Duration.ofMillis(1))));
+        running = run(root);
+        for (String step : steps.split(" ", -1)) {
+            commit(root, step);
+            settled();
+        }
+        running.close();
+
+        ledger.edit(false, edit -> late.forEach(edit::abandoned));
+
+        assertThat(root.reconcilers().targets("push", TargetQuery.PENDING))
+                .map(target -> (root.exists(target.path()) ? "" : "-") + target.path().replace(path(""), ""))
+                .containsExactly(repeated.split(" "));
     }
 
     private static Assignment begin(Ledger ledger, String name) {
