@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(modules servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare site release)
+full_parts=(modules planner servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare site release)
 container_parts=(tests integration modules servers cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -149,6 +149,11 @@ part_integration() {
 
 part_modules() {
     verify -Pfull -pl '!:integration-tests,!:archives,!:benchmarks'
+}
+
+# 1.6 million histories, for which the optimizing compiler pays. Within the part above, they would exceed its time limit.
+part_planner() {
+    verify -pl config-core -am -Dtest='PlannerExplorationTest#everyShort*' -Drevtree.plan.depth=5 -Dtest.jvm.brief=
 }
 
 # Every class that the next parts do not name.

@@ -53,14 +53,14 @@ class PlannerExplorationTest {
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 0", "1, 1"})
     void everyShortHistoryKeepsThePromises(int rings, int tolerance) {
-        int depth = Integer.getInteger("revtree.plan.depth", 3 + Math.min(2, Rounds.of(16) / 2));
-        for (long number = 0; number < (long) Math.pow(EVENTS.size(), depth); number++) {
+        int depth = Integer.getInteger("revtree.plan.depth", Rounds.of(16) > 1 ? 4 : 3);
+        LongStream.range(0, (long) Math.pow(EVENTS.size(), depth)).parallel().forEach(number -> {
             List<Event> history = LongStream.iterate(number, rest -> rest / EVENTS.size())
                     .limit(depth)
                     .mapToObj(rest -> EVENTS.get((int) (rest % EVENTS.size())))
                     .toList();
             check(new ModelFleet(4, rings, "1,50%", tolerance, false), history, "history " + number);
-        }
+        });
     }
 
     @Test
