@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commits between the beginnings and ends of calls, in one thread. The VLAN of a switch is its identity. */
 class IdentityTest extends Campuses {
@@ -55,6 +56,16 @@ class IdentityTest extends Campuses {
             assertThat(run.finish()).as(waves).isEqualTo(calls);
             run.root.close();
         }
+    }
+
+    /** The device of b has been spared, and its removal needs the path a, which the first device has not left yet. */
+    @ParameterizedTest
+    @ValueSource(strings = {"mv c a", "replace c a"})
+    void aDeviceThatComesBackIsSparedAlthoughAStrayNeedsItsPath(String wayBack) {
+        Run run = new Run(create(0), "none").take("put a 1, put b 2, all, mv a c, mv b a, call b, rm a, look");
+
+        assertThat(run.take(wayBack).finish()).isEqualTo("a>a -a a<a");
+        assertThat(run.devices).containsOnlyKeys(1);
     }
 
     @Test

@@ -400,7 +400,8 @@ class MovedTargetsTest extends Campuses {
         ledger.edit(false, edit -> late.forEach(edit::abandoned));
 
         assertThat(root.reconcilers().targets("push", TargetQuery.PENDING))
-                .map(target -> (root.exists(target.path()) ? "" : "-") + target.path().replace(path(""), ""))
+                .map(target ->
+                        (root.exists(target.path()) ? "" : "-") + target.path().replace(path(""), ""))
                 .containsExactly(repeated.split(" "));
     }
 

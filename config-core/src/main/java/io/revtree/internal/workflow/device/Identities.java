@@ -176,10 +176,7 @@ public final class Identities {
         Stream<String> others = left.stream()
                 .flatMap(device -> claims.targets(Role.WANTS, device).limit(2));
         return Stream.concat(Stream.of(leaver.path(), leaver.move().to()), others)
-                // A stray needs the path for its own removal.
-                .filter(path -> !path.isEmpty()
-                        && (!path.equals(leaver.path())
-                                || leaver.device().strays().isEmpty()))
+                .filter(path -> !path.isEmpty())
                 .filter(path -> !Collections.disjoint(left, claims.devices(path, Role.WANTS)))
                 .findFirst()
                 .orElse(null);

@@ -322,7 +322,7 @@ public final class Transitions {
     private void ofMove(TargetEvent event) {
         if (event instanceof MovedTo to) {
             dueUnlessRunning();
-            move = to.destination().equals(old.path()) ? move.withoutLeaving() : move.leaving(to.destination());
+            move = to.destination().equals(old.path()) ? comingBack() : move.leaving(to.destination());
         } else if (event instanceof MovedFrom from) {
             dueUnlessRunning();
             move = move.arriving(from.source());
@@ -334,12 +334,18 @@ public final class Transitions {
             strays = Stream.concat(strays.stream(), Stream.ofNullable(on.stray()))
                     .toList();
         } else if (event instanceof MovesNoted) {
-            // A stray needs the path for its removal, so a device that has come back must leave once more.
-            move = old.hasBeenCalled() && !strays.isEmpty() ? move.leaving(move.to()) : move;
+            move = old.hasBeenCalled() && !move.vacates() ? comingBack() : move;
             takeNextStray();
         } else if (event instanceof Added again) {
             added = again.commit();
         }
+    }
+
+    /** A stray needs the path for its removal. The device that has come back then leaves by a move to the same path, which spares it. */
+    private MoveState comingBack() {
+        return strays.isEmpty()
+                ? move.withoutLeaving()
+                : new MoveState.Swapping(old.path(), move.from().isEmpty() ? old.path() : move.from());
     }
 
     private void takeNextStray() {

@@ -113,8 +113,9 @@ class TransitionsTest {
             arrive begin succeed                  | Applied None
             arrive begin unreachedSame            | BackingOff Arriving
             arrive strayed noted                  | Leaving uncertain tried
-            edit begin strayed noted              | Leaving !tried
-            edit begin strayed noted fail begin succeed | Due Leaving tried
+            edit begin strayed noted              | Swapping !tried
+            edit begin strayed noted fail begin succeed | Due Swapping tried
+            leave strayed return                  | Swapping !tried
             noted                                 | Applied None
             added                                 | added=7
             """)
