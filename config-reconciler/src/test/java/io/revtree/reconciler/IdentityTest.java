@@ -94,6 +94,19 @@ class IdentityTest extends Campuses {
         assertThat(run.devices).containsKey(2);
     }
 
+    /** In a later wave, only the permit of c stores its stage. After a retry, the ledger reads that from the store. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"put b 1, all, put c 1, begin c, rm b, begin b", "put b 1, put c 1, call b, begin c, rm b, retry"
+            })
+    void aTargetThatBecomesAnHeirDuringItsCallStaysInItsWave(String script) {
+        Run run = new Run(create(0), "1,100%").take(script);
+        assertThat(rollouts(run.root).halted()).isNull();
+
+        assertThat(run.finish()).isEqualTo("b>c c<b");
+        assertThat(status(run.root).hasArrived()).isTrue();
+    }
+
     @Test
     void aCallOfAFrozenInstanceRepeatsTheHeir() {
         Run run = new Run(create(0), "none").take("put a 1, begin a");

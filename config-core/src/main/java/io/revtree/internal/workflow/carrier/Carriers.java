@@ -191,7 +191,10 @@ public final class Carriers {
         }
     }
 
-    /** The targets of a move get the weakest of their permits, since the first call lets all others follow. */
+    /**
+     * The targets of a move get the weakest of their permits, since the first call lets all others follow. A running call keeps its own: the
+     * wave waits for it by that permit, which also stores its stage.
+     */
     private void grant(List<TargetState> unit) {
         CallPermit weakest = CallPermit.FREE;
         for (TargetState row : unit) {
@@ -209,7 +212,7 @@ public final class Carriers {
         }
         for (TargetState row : unit) {
             Carrier carrier = records.carrier(row.path());
-            CallPermit permit = carrier == null ? CallPermit.HELD : weakest;
+            CallPermit permit = carrier == null ? CallPermit.HELD : row.isRunning() ? permit(carrier) : weakest;
             if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !loads.isRepeated(row))) {
                 boolean rests =
                         permit == CallPermit.ADMITTED && (row.waits() || row.call() instanceof CallState.BackingOff);
