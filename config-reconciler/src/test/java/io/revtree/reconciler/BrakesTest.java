@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Campus;
-import io.revtree.campus.Switch;
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.call.CallLimits;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
@@ -143,8 +141,7 @@ class BrakesTest extends Campuses {
     }
 
     private static Ledger register(ConfigRoot root, String waves) {
-        return Bridge.CORE.register(
-                root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
+        return register(root, RolloutPolicy.STORED.withWaves(waves));
     }
 
     private static List<String> paths(int targets) {

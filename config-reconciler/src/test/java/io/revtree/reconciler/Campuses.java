@@ -19,6 +19,8 @@ import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Rollouts;
 import io.revtree.status.TargetStatus;
@@ -150,6 +152,11 @@ abstract class Campuses {
 
     final String nextCall() throws InterruptedException {
         return Objects.requireNonNull(calls.poll(HANG.toSeconds(), TimeUnit.SECONDS), "no call came");
+    }
+
+    /** Returns the ledger of "push", for tests that begin and end its calls by hand. */
+    static Ledger register(ConfigRoot root, RolloutPolicy policy) {
+        return Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, policy, null);
     }
 
     static ReconcilerStatus status(ConfigRoot root) {

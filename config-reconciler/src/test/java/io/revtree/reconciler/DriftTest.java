@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.call.DeclaredReads;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
@@ -85,7 +84,7 @@ class DriftTest extends Campuses {
         RolloutPolicy policy = RolloutPolicy.STORED
                 .withProgram(new DeclaredReads(List.of(), false), List.of())
                 .withNativeForm(isNative);
-        return Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, policy, null);
+        return register(root, policy);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.LedgerEdit;
@@ -160,10 +159,6 @@ class IdentityTest extends Campuses {
 
     private ConfigRoot newRoot() {
         return ConfigRoot.create(newStore(), campus(0));
-    }
-
-    private static Ledger register(ConfigRoot root, RolloutPolicy policy) {
-        return Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, policy, null);
     }
 
     /** A driver that wipes at every removal, also that of a move. Each step is followed by a comparison of status and devices. */

@@ -10,7 +10,6 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
-import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.ledger.Assignment;
 import io.revtree.internal.workflow.ledger.Ledger;
 import io.revtree.internal.workflow.ledger.RolloutPolicy;
@@ -38,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The calls for moved targets. The VLAN of a switch stands for its address: m has 1, and n has 2. */
 class MovedTargetsTest extends Campuses {
 
-    /** The calls in the order of their ends, such as "-m>a" for a removal and "a<m" for an addition. */
+    /** The calls in the order of their ends, such as {@code -m>a} for a removal and {@code a<m} for an addition. */
     private final List<String> ended = new CopyOnWriteArrayList<>();
 
     private final Map<Integer, String> devices = new ConcurrentHashMap<>();
@@ -360,7 +359,7 @@ class MovedTargetsTest extends Campuses {
     @CsvSource({"true, APPLIED", "false, DUE"})
     void aSecondRemovalRepeatsTheAdditionsSinceTheFirstUnlessTheNodeWasAppliedBetween(boolean succeeds, State earlier) {
         running.close();
-        Ledger ledger = Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+        Ledger ledger = register(root, RolloutPolicy.STORED);
         commit(root, "-m");
         end(ledger, begin(ledger, "m"), false);
         setVlan(root, "a", 1);
@@ -386,7 +385,7 @@ class MovedTargetsTest extends Campuses {
     @CsvSource({"~m, m", "-m, -m", "m>a, a", "m>a a>b, b", "m>a +m, a m", "m>a a>m, m"})
     void aLateCallRepeatsTheTargetThatHasItsDeviceNow(String steps, String repeated) {
         running.close();
-        Ledger ledger = Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+        Ledger ledger = register(root, RolloutPolicy.STORED);
         commit(root, "~m");
         List<Assignment> late = new ArrayList<>();
         ledger.edit(false, edit -> late.addAll(edit.begin(List.of(path("m")), Duration.ofMillis(1))));
@@ -405,6 +404,23 @@ class MovedTargetsTest extends Campuses {
                 .containsExactly(repeated.split(" "));
     }
 
+    /** The device of n has been spared, and its removal needs the path m, which the first device has not left yet. */
+    @Test
+    void aDeviceThatComesBackIsSparedAlthoughAStrayNeedsItsPath() {
+        running.close();
+        Ledger ledger = register(root, RolloutPolicy.STORED);
+        commit(root, "m>a");
+        commit(root, "n>m");
+        end(ledger, begin(ledger, "n"), true);
+        commit(root, "-m");
+        ledger.edit(false, edit -> {});
+
+        commit(root, "a>m");
+        run(root);
+
+        assertThat(settled()).containsExactly("-m>m", "-m", "m<m");
+    }
+
     private static Assignment begin(Ledger ledger, String name) {
         List<Assignment> begun = new ArrayList<>();
         ledger.edit(false, edit -> begun.addAll(edit.begin(List.of(path(name)), HANG)));
@@ -419,7 +435,7 @@ class MovedTargetsTest extends Campuses {
     @Test
     void aNodeThatReturnsToAQueuedRemovalWaitsForTheOtherRemovals() {
         running.close();
-        Ledger ledger = Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+        Ledger ledger = register(root, RolloutPolicy.STORED);
         DueQueue queue = new DueQueue(1, ledger.clock(), Campuses.withBackoff(HANG, HANG));
         commit(root, "+a");
         ledger.edit(false, edit -> edit.begin(List.of(path("a")), HANG).forEach(edit::abandoned));
