@@ -68,7 +68,7 @@ public class BulkCommands extends SideBySide {
     public void write() throws IOException {
         folder = FreshStore.newFolder();
         Path devices = Files.createDirectories(folder.resolve("devices"));
-        List<String> items = new ArrayList<>(List.of("devices:")); // a mapping takes the faster of the two YAML parsers
+        List<String> items = new ArrayList<>(List.of("devices:"));
         List<String> rows = new ArrayList<>(List.of("name,role,vlan,mtu,enabled,address,bgp.asn"));
         for (int i = 0; i < ROWS; i++) {
             Object[] values = {
