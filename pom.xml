@@ -1118,6 +1118,8 @@
                 <failOnWarning>true</failOnWarning>
                 <compilerArgs>
                   <arg>${javac.lint}</arg>
+                  <!-- Only a release builds the Javadoc, and fails on these faults. -->
+                  <arg>-Xdoclint:all,-missing</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDstringConcat=inline</arg>
                   <!-- NullAway's JSpecify mode needs this on JDK 17. -->

@@ -162,7 +162,7 @@ public final class ConfigDiff {
                 states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false);
     }
 
-    /** See {@link Bridge#forEachHeir}. */
+    /** See {@link io.revtree.internal.bridge.Bridge#forEachHeir}. */
     void forEachHeir(Region readable, Consumer<ConfigChange> action) {
         if (!states.schemas.inherits()) {
             return;

@@ -3,6 +3,7 @@ package io.revtree.service;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.FoundNode;
+import io.revtree.NodeNotFoundException;
 import io.revtree.Schema;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Search;

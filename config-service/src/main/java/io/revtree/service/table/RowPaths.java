@@ -2,6 +2,7 @@ package io.revtree.service.table;
 
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;

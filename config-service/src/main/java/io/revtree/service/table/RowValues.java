@@ -2,6 +2,7 @@ package io.revtree.service.table;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.revtree.ConfigException;
 import io.revtree.Schema;
 import io.revtree.internal.proto.json.FileForm;
 import io.revtree.internal.proto.value.NestedValue;

@@ -50,7 +50,7 @@ final class JsonText implements JsonSource {
         this.itemsMax = itemsMax;
     }
 
-    /** Returns the parser of {@link JsonPart#parse(String, String, Map)}. */
+    /** Returns the parser of {@link JsonPart#parse(String, String, Map, java.util.function.BooleanSupplier)}. */
     static JsonText strict(String name, String text, Map<String, Integer> itemsMax) {
         return new JsonText(text, true, name, itemsMax);
     }
