@@ -134,7 +134,7 @@ class AccessPropertyTest {
                 }
                 Collections.shuffle(lines, random);
                 // The seed ends early if one tree refuses for its hidden nodes what the other commits.
-                for (int next = 0; next < lines.size() && refs(one).equals(refs(other)); next++) {
+                for (int next = 0; next < lines.size() && writes(one).equals(writes(other)); next++) {
                     RequestLine line = lines.get(next);
                     RequestLine request = new RequestDraw(random, rules, histories, one, line).request();
                     log.reset();
@@ -157,6 +157,7 @@ class AccessPropertyTest {
     private void check(RequestLine line, RequestLine request, List<Twin> twins, RandomRules rules) {
         List<Answer> answers = new ArrayList<>();
         boolean mayDiffer = false;
+        boolean hasHiddenHeirs = false;
         for (Twin twin : twins) {
             if (request.names("watch")) {
                 twin.send(ADMIN, request); // so that the server has the events of another caller in its cache
@@ -170,11 +171,19 @@ class AccessPropertyTest {
             before.checkChangesTo(twin.state(), twin, rules, request);
             mayDiffer |= AllowedDifferences.isRefusalByHiddenNodes(request, answer, rules)
                     || AllowedDifferences.isAboutPartlyHiddenTarget(request, before, twin, rules);
+            hasHiddenHeirs |= AllowedDifferences.isAboutProposalWithHiddenHeirs(request, before, twin, rules);
         }
+        mayDiffer |= hasHiddenHeirs
+                && request.kind() == RequestLine.Kind.WRITE
+                && answers.stream().anyMatch(Answer::isRefusal);
         if (!mayDiffer) {
-            assertThat(twins.get(0).withoutOwnCiphertexts(AllowedDifferences.comparable(request, answers.get(0))))
-                    .isEqualTo(
-                            twins.get(1).withoutOwnCiphertexts(AllowedDifferences.comparable(request, answers.get(1))));
+            List<String> texts = new ArrayList<>();
+            for (int i = 0; i < twins.size(); i++) {
+                String text =
+                        twins.get(i).withoutOwnCiphertexts(AllowedDifferences.comparable(request, answers.get(i)));
+                texts.add(hasHiddenHeirs ? AllowedDifferences.withoutSignsOfHeirs(text) : text);
+            }
+            assertThat(texts.get(0)).isEqualTo(texts.get(1));
         }
         if (line.kind() == RequestLine.Kind.ADMIN) {
             assertThat(answers).allMatch(Answer::isRefusal);
@@ -205,9 +214,11 @@ class AccessPropertyTest {
         return answer;
     }
 
-    private static List<String> refs(Twin twin) {
+    /** Returns the heads of all branches, and the number of comments. */
+    private static String writes(Twin twin) {
         return twin.state().branches().entrySet().stream()
-                .map(branch -> branch.getKey() + twin.name(branch.getValue()))
-                .toList();
+                        .map(branch -> branch.getKey() + twin.name(branch.getValue()))
+                        .toList()
+                + " " + twin.state().comments().size();
     }
 }

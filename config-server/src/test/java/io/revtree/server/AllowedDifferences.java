@@ -40,6 +40,10 @@ final class AllowedDifferences {
 
     private static final Pattern LISTED_COMMITS = Pattern.compile("(?<=name one of )<commit-[^\"]*");
 
+    private static final Pattern SIGNS_OF_HEIRS =
+            Pattern.compile(",\"(comments\":\\[[^]]*]|(may_comment|approvals_missing)\":\\w+"
+                    + "|status\":\"(?i:ready|needs_approval)\"|why_not_land\":\"[^\"]*\"|waiting\":\\[\\{.*?}])");
+
     private AllowedDifferences() {}
 
     /** Returns an answer without the parts that may differ. */
@@ -84,6 +88,20 @@ final class AllowedDifferences {
                             && !(rules.mayReadAllOf(parts[1])
                                     && twin.layers(parts[1]).stream().allMatch(rules::mayRead));
                 });
+    }
+
+    /** The exception: the hidden heirs of a proposal close its comments, and may need approvals. A request without a number is about all. */
+    static boolean isAboutProposalWithHiddenHeirs(RequestLine request, TwinState state, Twin twin, RandomRules rules) {
+        return Stream.of("propos", "overview").anyMatch(request::names)
+                && state.proposals().values().stream()
+                        .filter(entry -> request.proposal().isEmpty()
+                                || request.proposal().equals(String.valueOf(entry.getId())))
+                        .anyMatch(entry -> state.reachesHiddenHeir(entry, twin, rules));
+    }
+
+    /** Returns an answer about such a proposal without its comments and the approvals that it lacks. Its list of heirs stays. */
+    static String withoutSignsOfHeirs(String answer) {
+        return SIGNS_OF_HEIRS.matcher(answer).replaceAll("");
     }
 
     /** Returns whether an answer to a write, or the dry run in a plan or a review, is one of the refusals that may depend on hidden nodes. */

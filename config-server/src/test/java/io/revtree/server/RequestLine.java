@@ -83,6 +83,11 @@ record RequestLine(Kind kind, String method, String path, List<Map.Entry<String,
         return (method + path).toLowerCase(Locale.ROOT).contains(word);
     }
 
+    /** Returns the number of the proposal that the request is about; empty if it has none. */
+    String proposal() {
+        return value("id", path.replaceFirst(".*/proposals/(\\d+).*|.*", "$1"));
+    }
+
     /** Returns the first value of a parameter, or another text if there is none. */
     String value(String name, String otherwise) {
         return parameters.stream()

@@ -231,7 +231,7 @@ final class Twin implements AutoCloseable {
             case "commit" -> commits.get(Integer.parseInt(found.group(2))).id().toString();
             case "transaction" ->
                 commits.get(Integer.parseInt(found.group(2))).transactionId().toString();
-            case "change" -> changeOf(request.value("id", request.path().replaceAll(".*/(\\d+)/.*", "$1")));
+            case "change" -> changeOf(request.proposal());
             default -> loginCode();
         });
     }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All that a request can change in a tree, and the check that the caller had the right to each change.
@@ -217,6 +218,25 @@ record TwinState(
                     .as("the right to approve a part of %s", nodes)
                     .isTrue();
         }
+    }
+
+    /** Returns whether a proposal edits a layer of a node whose effective values the caller may not read. */
+    boolean reachesHiddenHeir(Entry proposal, Twin twin, RandomRules rules) {
+        if (!twin.inherits || proposal.getBase().isEmpty()) {
+            return false;
+        }
+        Commit newest = proposal.getState() == Entry.State.OPEN ? branches.get(proposal.getBranch()) : null;
+        CommitId head = newest == null ? CommitId.parse(proposal.getHead()) : newest.id();
+        Set<String> edited = changedNodes(twin, CommitId.parse(proposal.getBase()), head);
+        return Stream.concat(
+                        Stream.of(head),
+                        Stream.ofNullable(branches.get(proposal.getInto())).map(Commit::id))
+                .flatMap(commit -> twin.nodes(commit).entrySet().stream())
+                .anyMatch(node -> {
+                    List<String> layers = EstateTree.layers(node.getKey(), node.getValue());
+                    return layers.stream().anyMatch(edited::contains)
+                            && !(rules.mayRead(node.getKey()) && layers.stream().allMatch(rules::mayRead));
+                });
     }
 
     private static Set<String> changedNodes(Twin twin, CommitId from, CommitId to) {
