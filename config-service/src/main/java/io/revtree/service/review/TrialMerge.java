@@ -92,7 +92,8 @@ final class TrialMerge {
             this.commits = ProposedCommits.UNKNOWN;
             obstacle = StoredProposals.conflict("branch '"
                     + (head == null ? entry.getBranch() : entry.getInto())
-                    + "' does not exist any more" + (head == null ? ", or lacks the proposed commit" : "")
+                    + "' does not exist any more"
+                    + (head == null ? ", or lacks the proposed commit, as after a prune" : "")
                     + "; bring it back, or reject the proposal");
         } else {
             this.commits = root.proposalRecords().commits(head, target.id());
