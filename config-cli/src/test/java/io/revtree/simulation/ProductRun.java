@@ -166,7 +166,8 @@ final class ProductRun {
             transcript.add("           refused: " + e.getMessage());
             boolean isFailure =
                     EnumSet.range(FaultKind.TOO_LARGE, FaultKind.INTERNAL).contains(RequestException.kindOf(e));
-            Promise.REFUSALS_ARE_SOUND.check(!isFailure && !(isOwnWork(step) && RequestException.isForbidden(e)), e);
+            boolean isUnjust = isOwnWork(step) && RequestException.isForbidden(e) && !waitsForDeadline(e);
+            Promise.REFUSALS_ARE_SOUND.check(!isFailure && !isUnjust, e);
             if (!(e instanceof MergeConflictException conflict) || mayMisjudgeSecrets(step.user(), conflict)) {
                 return Ending.REFUSED;
             }
@@ -185,6 +186,12 @@ final class ProductRun {
         return user == User.B
                 && (admin.mayHavePrunedResealing()
                         || (admin.hasChangedSchemaOf(MAIN) && history.hasBroughtBackASecret()));
+    }
+
+    /** Returns whether a write is refused only until a waiting commit is decided, whose rollback could uncover a secret. */
+    private boolean waitsForDeadline(ConfigException refusal) {
+        return String.valueOf(refusal.getMessage()).contains("could uncover a secret")
+                && !product.root().confirmations().unconfirmed().isEmpty();
     }
 
     private boolean isOwnWork(Step step) {

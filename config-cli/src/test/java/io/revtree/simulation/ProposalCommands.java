@@ -118,14 +118,16 @@ final class ProposalCommands {
         open.values().removeIf(each -> each.id() == id);
     }
 
+    /** A refusal changes no field, since the second run omits the step. A proposal that is stuck is given up by chance. */
     void reviewTogether(Step step) {
-        Proposal proposal = shared != null ? shared : proposeShared(step);
-        shared = null; // a refusal gives it up
+        Proposal proposal = shared == null || step.chance("anew", 15) ? proposeShared(step) : shared;
         long id = proposal.id();
         Outcome shown = review(User.ADMIN, id);
         ChangeId change = shown.changeId();
         if (change == null) {
-            throw new Step.Inapplicable();
+            calls.log(step, User.ADMIN, "revtree land " + id);
+            product.as(User.ADMIN).proposals().land(id, null, 0); // names the obstacle
+            throw new AssertionError("proposal " + id + " has landed without a change");
         }
         List<String> waiting = new ArrayList<>(List.of("a", "b", User.CHECK));
         waiting.removeIf(name -> change.equals(sharedApprovals.get(name)));
@@ -143,6 +145,7 @@ final class ProposalCommands {
                     tree.merging(proposal.branch(), MAIN),
                     shown,
                     service -> service.proposals().land(id, null, CheckedCalls.CHANGES_MAX));
+            shared = null;
         } else {
             String approver = step.choose("approver", waiting);
             calls.log(step, User.ADMIN, "# " + approver + " approves proposal " + id);
