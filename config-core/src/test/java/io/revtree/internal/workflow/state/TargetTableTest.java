@@ -157,7 +157,7 @@ class TargetTableTest {
                 randomCall(random),
                 anyOf(
                         random,
-                        List.of(
+                        List.<MoveState>of(
                                 new MoveState.None(),
                                 new MoveState.Leaving(""),
                                 new MoveState.Leaving("/to"),
@@ -196,7 +196,7 @@ class TargetTableTest {
                 random.nextBoolean());
         return anyOf(
                 random,
-                List.of(
+                List.<CallState>of(
                         new CallState.Applied(),
                         new CallState.Due(),
                         running,
