@@ -341,6 +341,9 @@ class MigrationTest extends MigratedTrees {
                 .isInstanceOf(DeadlineException.class)
                 .hasMessageContaining("confirm it or take it back first");
         assertThatThrownBy(() -> root.merge("old")).isInstanceOf(DeadlineException.class);
+        assertThat(root.previewMerge("old").violations())
+                .extracting(Violation::rule)
+                .containsExactly("workflow");
 
         deadlines.rollback(null);
         assertThatThrownBy(() -> root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1)))

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.revtree.ChangeKind;
+import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigChange;
@@ -149,6 +150,34 @@ class HistoryTest {
         fleets.writer().confirmations().rollback(ids.get(1));
 
         assertThat(revealed(fleets.keyHolder(), A)).isEqualTo(PLAIN + "-a");
+    }
+
+    @Test
+    void restoringThePlainFormOfThePresentSecretCommitsNothing() {
+        fleets.createUnmarked().tag("plain");
+        ConfigRoot holder = fleets.with(fleets.marked(), true);
+        Commit marking = holder.upgradeSchema("mark");
+
+        holder.restore(A, "plain");
+
+        assertThat(holder.head().commit()).isEqualTo(marking);
+    }
+
+    @Test
+    void aMergeAndARollbackAreCommittedAlsoIfTheyChangeNoValue() {
+        ConfigRoot root = fleets.create();
+        root.branch("side", "main").setField(A, "note", "same");
+        root.setField(A, "note", "same");
+
+        assertThat(root.merge("side").parents()).hasSize(2);
+
+        root.with(CommitOptions.standard().confirmWithin(Duration.ofHours(1))).setField(A, "note", "risky");
+        root.setField(A, "note", "same");
+        Commit byHand = root.head().commit();
+        root.confirmations().rollback(null);
+
+        assertThat(root.head().commit().parents()).containsExactly(byHand.id());
+        assertThat(root.head().revision()).isEqualTo(byHand.revision());
     }
 
     @Test
