@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 
 /**
  * One difference between the last passed input of a target and its wanted one. Sizes and proofs count the carriers of a <em>key</em>, which
@@ -123,6 +124,19 @@ public record Change(
             }
         }
         return keys;
+    }
+
+    /**
+     * Returns the function from a key to that of its recoveries: the passes of failed targets that do not {@linkplain Carrier#proved prove}
+     * it. They count only for failed targets whose changes are in the same places, since only those have any override too.
+     */
+    static LongUnaryOperator recoveryKeys(Collection<Change> changes) {
+        long places = changes.stream()
+                .map(Change::place)
+                .distinct()
+                .mapToLong(place -> hash(0, place))
+                .sum();
+        return key -> mix(key + places);
     }
 
     boolean isInCommit() {

@@ -7,6 +7,7 @@ import io.revtree.internal.workflow.plan.Carrier.Presence;
 import io.revtree.internal.workflow.plan.Carrier.Stage;
 import io.revtree.internal.workflow.plan.Failure.Cause;
 import io.revtree.internal.workflow.plan.Failure.Weight;
+import io.revtree.internal.workflow.plan.Proofs.Pass;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -403,14 +404,9 @@ public final class Planner {
         settle();
         List<Carrier> applied = state.wave();
         if (error == null) {
-            Map<String, List<Change>> proved = new LinkedHashMap<>();
-            // A target that was mended alone says nothing about the others.
-            applied.stream()
-                    .filter(member -> member.failure() == null
-                            || state.halts.values().stream()
-                                    .noneMatch(halt ->
-                                            !halt.isStop() && halt.targets().contains(member.path())))
-                    .forEach(member -> proved.put(member.path(), member.proved()));
+            Map<String, Pass> proved = new LinkedHashMap<>();
+            applied.forEach(member -> proved.put(
+                    member.path(), new Pass(member.sent(), isMendedAlone(member) ? List.of() : member.proved())));
             batches.tally(applied, true);
             applied.forEach(member -> state.put(member.path(), passed(member)));
             state.proofs.update(proved, state.carriedKeys());
@@ -419,6 +415,13 @@ public final class Planner {
             halts.begin(countFailures(), Cause.CHECK, "the check failed", error);
         }
         return !applied.isEmpty();
+    }
+
+    /** Returns whether a failed target passes while its halt stays, which says nothing about the sound ones. */
+    private boolean isMendedAlone(Carrier member) {
+        return member.failure() != null
+                && state.halts.values().stream()
+                        .anyMatch(halt -> !halt.isStop() && halt.targets().contains(member.path()));
     }
 
     /** Lets all changes begin anew with a first wave, since the calls so far prove nothing. Halts stay. */
@@ -508,7 +511,7 @@ public final class Planner {
      * @return false if the batch has none of these
      */
     public boolean skip(long batch) {
-        Map<String, List<Change>> proved = new LinkedHashMap<>();
+        Map<String, Pass> proved = new LinkedHashMap<>();
         List<Carrier> members = new ArrayList<>();
         for (Carrier carrier : state.staged()) {
             List<Change> own = carrier.tried().stream()
@@ -518,7 +521,7 @@ public final class Planner {
                 boolean isApplied = carrier.isMember()
                         ? carrier.stage() == Stage.APPLIED || carrier.stage() == Stage.SUMMONED
                         : carrier.hasFailed(Cause.CHECK);
-                proved.put(carrier.path(), own);
+                proved.put(carrier.path(), new Pass(own, own));
                 if (carrier.isMember()) {
                     members.add(carrier);
                 }

@@ -20,6 +20,9 @@ public record Proofs(Map<Long, Cohort> cohorts) {
     /** The targets that have passed with the same keys. A fleet has few cohorts, so one absent carrier keeps little alive. */
     public record Cohort(Set<Long> keys, List<String> targets) {}
 
+    /** The changes with which a target has passed, and the part of them that this proves for all targets. */
+    record Pass(List<Change> sent, List<Change> proved) {}
+
     /** Returns the numbers of targets by key. */
     public Map<Long, Long> counts() {
         Map<Long, Long> counts = new HashMap<>();
@@ -36,7 +39,7 @@ public record Proofs(Map<Long, Cohort> cohorts) {
     }
 
     /** Adds the changes with which targets have passed, and forgets the keys that nobody carries. */
-    void update(Map<String, List<Change>> passed, Set<Long> carried) {
+    void update(Map<String, Pass> passed, Set<Long> carried) {
         Map<Set<Long>, List<String>> next = new HashMap<>();
         Map<String, Set<Long>> earlier = new HashMap<>();
         for (Cohort cohort : cohorts.values()) {
@@ -50,7 +53,7 @@ public record Proofs(Map<Long, Cohort> cohorts) {
                 }
             }
         }
-        var proved = new LastResult<>(changes -> {
+        var counted = new LastResult<>(changes -> {
             Set<Long> keys = Change.sizedKeys(changes);
             // Changes that are yet to come would inherit the proof of an unnumbered batch.
             for (Change change : changes) {
@@ -60,8 +63,16 @@ public record Proofs(Map<Long, Cohort> cohorts) {
             keys.retainAll(carried);
             return keys;
         });
-        passed.forEach((target, changes) -> {
-            Set<Long> keys = proved.apply(changes);
+        passed.forEach((target, pass) -> {
+            Set<Long> keys = counted.apply(pass.proved);
+            if (!pass.proved.equals(pass.sent)) {
+                keys = new HashSet<>(keys);
+                counted.apply(pass.sent).stream()
+                        .mapToLong(key -> key)
+                        .map(Change.recoveryKeys(pass.sent))
+                        .filter(carried::contains)
+                        .forEach(keys::add);
+            }
             if (earlier.containsKey(target)) {
                 keys = new HashSet<>(keys);
                 keys.addAll(earlier.get(target));

@@ -77,10 +77,17 @@ public final class RolloutState {
                 : staged().stream().filter(Carrier::isMember).toList();
     }
 
-    /** Returns the {@linkplain Change#sizedKeys keys} of all changes that still need a wave. */
+    /** Returns the {@linkplain Change#sizedKeys keys} of all changes that still need a wave, and those of their recoveries. */
     Set<Long> carriedKeys() {
         Set<Long> keys = new HashSet<>();
         LastResult.forEachRun(staged(), Carrier::changes, (changes, count) -> keys.addAll(Change.sizedKeys(changes)));
+        LastResult.forEachRun(
+                staged(),
+                carrier -> carrier.failure() == null ? List.of() : carrier.changes(),
+                (changes, count) -> Change.sizedKeys(changes).stream()
+                        .mapToLong(key -> key)
+                        .map(Change.recoveryKeys(changes))
+                        .forEach(keys::add));
         return keys;
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -51,12 +52,18 @@ final class WaveChoice {
 
     private final Holds holds;
     private final Set<String> undecided;
+    private final Map<Long, Long> proofs;
+    private final WaveSizes sizes;
+
+    /** The numbers of carriers by key. */
+    private final Map<Long, Long> waiting = new HashMap<>();
 
     /** The places that the wave has left, for the keys that have more carriers than places. */
     private final Map<Long, Long> room = new HashMap<>();
 
     private final LastResult<List<Long>> limited = new LastResult<>(changes ->
             Change.sizedKeys(changes).stream().filter(room::containsKey).toList());
+    private final LastResult<LongUnaryOperator> recoveries = new LastResult<>(Change::recoveryKeys);
 
     /**
      * @param staged the carriers, of which none is a member or free
@@ -69,8 +76,10 @@ final class WaveChoice {
             Set<String> undecided,
             WaveRules rules) {
         this.undecided = undecided;
+        this.proofs = proofs;
+        sizes = rules.sizes();
         holds = new Holds(staged, halts, rules);
-        measureRoom(staged, proofs, rules.sizes());
+        measureRoom(staged);
         List<Carrier> early = staged.stream().filter(Carrier::isOnTrial).toList();
         early.forEach(carrier -> take(Change.sizedKeys(carrier.sent())));
         List<Carrier> arrived = early.stream()
@@ -98,8 +107,7 @@ final class WaveChoice {
         }
     }
 
-    private void measureRoom(List<Carrier> staged, Map<Long, Long> proofs, WaveSizes sizes) {
-        Map<Long, Long> waiting = new HashMap<>();
+    private void measureRoom(List<Carrier> staged) {
         LastResult.forEachRun(
                 staged,
                 carrier -> carrier.weighs(Failure.Weight.ACCEPTED) ? carrier.untried() : carrier.changes(),
@@ -118,6 +126,19 @@ final class WaveChoice {
                 room.put(key, places);
             }
         });
+    }
+
+    /** Returns the places that a limited key has left for a unit. The waves of failed targets also grow by their recoveries. */
+    private long roomFor(Unit unit, long key) {
+        long left = room.getOrDefault(key, 0L);
+        Carrier carrier = unit.carriers.get(0);
+        if (carrier.failure() == null || unit.carriers.size() > 1) {
+            return left;
+        }
+        long proved = proofs.getOrDefault(key, 0L);
+        long recovered = proofs.getOrDefault(recoveries.apply(carrier.changes()).applyAsLong(key), 0L);
+        long count = waiting.getOrDefault(key, 0L);
+        return recovered > proved ? left + sizes.room(recovered, count) - sizes.room(proved, count) : left;
     }
 
     private static long oldestCommit(Carrier carrier) {
@@ -192,7 +213,7 @@ final class WaveChoice {
      */
     private List<Unit> candidates(List<Unit> ready) {
         List<Unit> all = ready.stream()
-                .filter(unit -> unit.all(this::isAwaitable) && fits(limitedKeys(unit, Carrier::changes)))
+                .filter(unit -> unit.all(this::isAwaitable) && fits(unit, limitedKeys(unit, Carrier::changes)))
                 .toList();
         List<Unit> suspects = all.stream()
                 .filter(unit -> unit.any(carrier -> carrier.isSuspect() || carrier.hasLeftItsSiblings()))
@@ -211,7 +232,7 @@ final class WaveChoice {
 
     private void admit(Unit unit) {
         List<Long> keys = limitedKeys(unit, Carrier::changes);
-        if (fits(keys)) {
+        if (fits(unit, keys)) {
             take(keys);
             members.addAll(unit.carriers);
         }
@@ -220,13 +241,13 @@ final class WaveChoice {
     /** Nobody knows which absent target answers first, so all are invited, and the seats limit their calls. */
     private void invite(List<Unit> units) {
         List<Unit> invited = units.stream()
-                .filter(unit -> fits(limitedKeys(unit, Carrier::untried)))
+                .filter(unit -> fits(unit, limitedKeys(unit, Carrier::untried)))
                 .toList();
         boolean mixesRings = invited.stream().map(Unit::ring).distinct().count() > 1;
         seats = mixesRings ? 1 : seats;
         for (Unit unit : invited) {
             List<Long> keys = limitedKeys(unit, Carrier::untried);
-            keys.forEach(key -> seats = Math.min(seats, room.getOrDefault(key, seats)));
+            keys.forEach(key -> seats = Math.min(seats, roomFor(unit, key)));
             Invitation invitation = keys.isEmpty() && !mixesRings ? Invitation.OPEN : Invitation.SCARCE;
             // Without an invitation, the end of a running call leads to a new choice, which can use its place.
             unit.carriers.stream()
@@ -246,9 +267,9 @@ final class WaveChoice {
                                 .toList());
     }
 
-    private boolean fits(List<Long> keys) {
+    private boolean fits(Unit unit, List<Long> keys) {
         for (Long key : keys) {
-            if (room.getOrDefault(key, 1L) <= 0) {
+            if (roomFor(unit, key) <= 0) {
                 return false;
             }
         }

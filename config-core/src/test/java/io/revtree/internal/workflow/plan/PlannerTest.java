@@ -242,6 +242,56 @@ class PlannerTest {
         assertThat(fleet.run()).containsExactly(1, 1, 18);
     }
 
+    /** Opens the last wave of a change, which has 18 hosts. */
+    private void openLastWave() {
+        fleet.set(ALL, "a", "1");
+        fleet.wave();
+        fleet.wave();
+        fleet.open();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "true, 2/", "false, 2", "false, 2/"})
+    void theHostsOfAFailedOrInterruptedWaveRecoverInGrowingWaves(boolean hasFailed, String correction) {
+        openLastWave();
+        if (hasFailed) {
+            fleet.planner.closeWave("ill");
+        }
+        fleet.commit(() -> {
+            fleet.edit(ALL, "a", correction);
+            fleet.edit(ALL, "b", "may override a");
+        });
+        assertThat(fleet.run()).hasSizeLessThanOrEqualTo(5);
+        assertThat(fleet.behind()).isEmpty();
+    }
+
+    @Test
+    void theRescueOfAWholeWaveGoesInGrowingWaves() {
+        fleet = new ModelFleet(20, 1, "1,50%,100%", 0, false);
+        fleet.set(ALL, "a", "1");
+        fleet.wave();
+        fleet.open();
+        fleet.planner.closeWave("ill");
+        fleet.set(hosts(1, 10), "b", "overrides a");
+        assertThat(fleet.run()).startsWith(1, 4, 4);
+    }
+
+    @Test
+    void aRecoveryWithAnOverrideProvesNothingForHostsWithoutIt() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false);
+        fleet.set(ALL, "a", "1");
+        fleet.wave();
+        fleet.open();
+        fleet.planner.closeWave("ill");
+        fleet.commit(() -> {
+            fleet.edit(ALL, "a", "2");
+            fleet.edit(hosts(1, 10), "b", "overrides a");
+        });
+        assertThat(fleet.wave()).containsExactly("h001");
+        assertThat(fleet.wave()).isEqualTo(hosts(2, 10));
+        assertThat(fleet.wave()).containsExactly("h010");
+    }
+
     @Test
     void aRescueDuringTheSoakReachesTheCanaryAlone() {
         fleet.set(ALL, "a", "1");
