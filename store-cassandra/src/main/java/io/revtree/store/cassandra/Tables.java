@@ -32,7 +32,7 @@ final class Tables {
     static final String TREES = "revtree_trees";
 
     private static final int FORMAT = 1;
-    private static final Duration SCHEMA_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SCHEMA_TIMEOUT_MIN = Duration.ofSeconds(30);
     private static final Map<String, String> COLUMNS = Map.of(
             TREES, "tree text PRIMARY KEY, format int, serial text, clock_skew_ms bigint",
             BLOBS, "tree text, id blob, value blob, PRIMARY KEY ((tree, id))",
@@ -150,7 +150,7 @@ final class Tables {
                 .min(Comparator.comparing(node -> String.valueOf(node.getHostId())))
                 .orElse(null);
         SimpleStatement change = SimpleStatement.newInstance(cql)
-                .setTimeout(SCHEMA_TIMEOUT)
+                .setTimeout(schemaTimeout(requests.timeout()))
                 .setNode(first)
                 .setConsistencyLevel(ConsistencyLevel.ONE)
                 .setIdempotent(false);
@@ -163,6 +163,11 @@ final class Tables {
             throw faults.unavailable("the nodes do not agree on the new schema yet; try again, and check that"
                     + " all nodes that count as up can be reached");
         }
+    }
+
+    /** Returns the time for a schema change. It is slower than other requests, and its error advises a longer {@code requestTimeout}. */
+    static Duration schemaTimeout(Duration requestTimeout) {
+        return requestTimeout.compareTo(SCHEMA_TIMEOUT_MIN) > 0 ? requestTimeout : SCHEMA_TIMEOUT_MIN;
     }
 
     /** Checks the URL against the tree's settings, and returns the clock skew that they allow; null if none are stored. */

@@ -73,6 +73,13 @@ class OpeningTest {
     }
 
     @Test
+    @DisplayName("gives the creation of a table its requestTimeout, but at least half a minute")
+    void givesSchemaChangesTheirTime() {
+        assertThat(Tables.schemaTimeout(Duration.ofSeconds(10))).hasSeconds(30);
+        assertThat(Tables.schemaTimeout(Duration.ofMinutes(2))).hasMinutes(2);
+    }
+
+    @Test
     @DisplayName("hides its secrets in the text form of its settings")
     void hidesSecrets() {
         CassandraSettings settings = CassandraSettings.of(StoreUrl.parse(
