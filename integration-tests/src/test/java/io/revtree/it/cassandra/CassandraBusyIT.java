@@ -3,13 +3,13 @@ package io.revtree.it.cassandra;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.revtree.it.BusyTree;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Server;
 import io.revtree.it.stand.Servers;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.TlsFront;
 import io.revtree.it.stand.Topology;
-import io.revtree.store.KvStores;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class CassandraBusyIT {
         try (Servers servers = Stand.start(Topology.CASSANDRA)) {
             assumeTrue(servers.nodes().size() == 1, "this is the user's own server, which tests must not harm");
             String url = UrlOptions.with(servers.url("busy"), "requestTimeout=2m");
-            KvStores.open(url).close(); // makes the tables, for which the driver needs a connection that stays
+            EmptyStore.setUp(url); // makes the tables, for which the driver needs a connection that stays
             try (TlsFront front = new TlsFront(servers.nodes());
                     BusyTree tree = new BusyTree(front.through(url, "cassandra"))) {
                 tree.awaitProgress("the start");

@@ -3,6 +3,7 @@ package io.revtree.it.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.revtree.it.EmptyStore;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.cassandra.PlainSession;
 import io.revtree.it.etcd.Gateway;
@@ -10,7 +11,6 @@ import io.revtree.it.stand.Servers;
 import io.revtree.it.stand.Stand;
 import io.revtree.it.stand.Topology;
 import io.revtree.store.HostPort;
-import io.revtree.store.KvStores;
 import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ class SecretsIT {
     @DisplayName("Cassandra")
     void cassandraLeaksNoSecret() throws Exception {
         String url = Stand.shared(Topology.CASSANDRA).url(tree);
-        KvStores.open(url).close(); // creates the tables, for which the program's timeout is too short
+        EmptyStore.setUp(url); // creates the tables, for which the program's timeout is too short
         try (CqlSession admin = PlainSession.open(url)) {
             admin.execute("CREATE ROLE IF NOT EXISTS secretive WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '"
                     + PASSWORD + "'");
