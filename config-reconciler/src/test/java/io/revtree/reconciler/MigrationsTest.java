@@ -12,8 +12,13 @@ import io.revtree.ReconcilerException;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.ledger.Assignment;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.status.TargetStatus;
 import io.revtree.store.KvStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -145,6 +150,30 @@ class MigrationsTest extends Campuses {
         shell.setField(path("s1"), "vlan", "8");
         arrived(shell);
         assertThat(inputs).containsExactly("s1 false name: \"s1\" vlan: \"1\" ", "s1 true name: \"s1\" vlan: \"7\" ");
+    }
+
+    @Test
+    void theStateOfACallThatSucceedsAfterAConversionIsConverted() {
+        create(1).close();
+        ConfigRoot shell = shell();
+        Ledger ledger =
+                Bridge.CORE.register(shell, "push", SWITCHES, "main", Message.class, RolloutPolicy.STORED, null);
+        List<Assignment> open = new ArrayList<>();
+        ledger.edit(false, edit -> open.addAll(edit.begin(List.of(path("s0")), HANG)));
+        assertThat(open.get(0).readWanted(null)).isNotNull();
+        shell.reconcilers().pause("push", "anna");
+        shell.migrate(Migration.to(retyped("Switch", "vlan", FieldDescriptorProto.Type.TYPE_STRING)));
+
+        ledger.edit(false, edit -> open.forEach(edit::succeeded));
+
+        shell.reconcilers().resume("push");
+        shell.setField(path("s0"), "vlan", "7");
+        List<String> inputs = new CopyOnWriteArrayList<>();
+        closing(Reconciler.builder(shell, "push", SWITCHES, Message.class)
+                .timeout(HANG)
+                .start(target -> inputs.add(target.isCertain() + " " + target.applied())));
+        arrived(shell);
+        assertThat(inputs).singleElement().asString().startsWith("false").contains("vlan: \"1\"");
     }
 
     @Test

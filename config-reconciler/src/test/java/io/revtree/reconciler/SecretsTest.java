@@ -14,6 +14,9 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Port;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
+import io.revtree.internal.workflow.ledger.Assignment;
+import io.revtree.internal.workflow.ledger.Ledger;
+import io.revtree.internal.workflow.ledger.RolloutPolicy;
 import io.revtree.reconciler.internal.engine.ErrorText;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.BlobId;
@@ -21,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -210,6 +214,21 @@ class SecretsTest extends Campuses {
         release.countDown();
 
         assertThat(arrived(root)).isEmpty();
+        assertThat(stored(root)).doesNotContain("hunter2");
+    }
+
+    @Test
+    void markingAFieldSealsTheStateOfACallThatFailsAfterwards() {
+        createWith(Schema.of(Campus.getDefaultInstance()));
+        ConfigRoot root = keyHolder();
+        Ledger ledger = register(root, RolloutPolicy.STORED);
+        List<Assignment> open = new ArrayList<>();
+        ledger.edit(false, edit -> open.addAll(edit.begin(List.of(path("s0")), HANG)));
+        assertThat(open.get(0).readWanted(null)).isNotNull();
+
+        upgrade();
+        ledger.edit(false, edit -> edit.failed(open.get(0), "refused", NEVER, true));
+
         assertThat(stored(root)).doesNotContain("hunter2");
     }
 
