@@ -214,6 +214,7 @@ part_fuzz() {
 # It fails if an operation fails, never because of a time: the table in its log is for people.
 part_compare() {
     clone_checkout "$work/compare"
+    .ci/build-release 0.4 "$work/compare/benchmarks/target/releases" # the clone has no history
     "$work/compare/benchmarks/compare"
 }
 
