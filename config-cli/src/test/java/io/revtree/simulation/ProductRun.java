@@ -43,6 +43,7 @@ final class ProductRun {
      * The end of a step, and the plain values of the branches afterwards.
      *
      * @param arrived the steps whose commits the devices have let stay
+     * @param waiting the steps whose commits wait within their deadlines
      * @param hasResealed whether the step has committed values that were there: in a sealing that history does not link, or as a merge of a rekey
      */
     record Result(
@@ -50,6 +51,7 @@ final class ProductRun {
             Ending ending,
             Map<String, Values> branches,
             Set<Integer> arrived,
+            Set<Integer> waiting,
             List<Step> rollbacks,
             boolean hasResealed,
             boolean hasResealedByRollback) {}
@@ -151,6 +153,7 @@ final class ProductRun {
                 ending,
                 branches,
                 history.steps(change -> change.hasArrived && !change.isWaiting),
+                history.steps(change -> change.isWaiting),
                 history.rollbacks(),
                 hasResealed,
                 history.hasResealedByRollback());

@@ -113,8 +113,12 @@ final class ProductSimulation {
         List<ProductRun.Result> undisturbed = ProductRun.run(script, folder, new ArrayList<>());
         for (int i = 0; i < results.size(); i++) {
             ProductRun.Result other = undisturbed.get(i);
-            if (!results.get(i).arrived().containsAll(other.arrived())) {
-                return; // a rekey can cost a due target one more call, which a commit then waits for
+            if (!results.get(i).arrived().containsAll(other.arrived())
+                    || other.rollbacks().stream()
+                            .map(Step::number)
+                            .anyMatch(results.get(i).waiting()::contains)) {
+                return; // a rekey can cost a due target one more call or wave, which the verdict on a commit then waits
+                // for
             }
             if (EnumSet.of(other.ending(), results.get(i).ending())
                     .equals(EnumSet.of(ProductRun.Ending.UNMARKED_CONFLICT, ProductRun.Ending.DONE))) {
