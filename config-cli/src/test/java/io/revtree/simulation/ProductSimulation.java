@@ -113,12 +113,14 @@ final class ProductSimulation {
         List<ProductRun.Result> undisturbed = ProductRun.run(script, folder, new ArrayList<>());
         for (int i = 0; i < results.size(); i++) {
             ProductRun.Result other = undisturbed.get(i);
-            if (!results.get(i).arrived().containsAll(other.arrived())
-                    || other.rollbacks().stream()
+            if (!results.get(i).arrived().containsAll(other.arrived())) {
+                return; // a rekey can cost a due target one more call, which a commit then waits for
+            }
+            if (hasRekeyed(results.subList(0, i))
+                    && other.rollbacks().stream()
                             .map(Step::number)
                             .anyMatch(results.get(i).waiting()::contains)) {
-                return; // a rekey can cost a due target one more call or wave, which the verdict on a commit then waits
-                // for
+                return; // a restored secret then takes a wave, which delays the halt of the next commit
             }
             if (EnumSet.of(other.ending(), results.get(i).ending())
                     .equals(EnumSet.of(ProductRun.Ending.UNMARKED_CONFLICT, ProductRun.Ending.DONE))) {
@@ -149,6 +151,12 @@ final class ProductSimulation {
                 return;
             }
         }
+    }
+
+    private static boolean hasRekeyed(List<ProductRun.Result> results) {
+        return results.stream()
+                .anyMatch(
+                        result -> result.step().action() == Action.REKEY && result.ending() == ProductRun.Ending.DONE);
     }
 
     private static boolean isReordered(List<Step> one, List<Step> other) {
