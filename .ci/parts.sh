@@ -8,8 +8,8 @@ container_parts=(tests integration modules servers cassandra faults trees publis
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
 verify() {
     local status=0
-    # The first caller builds the jar, and the others wait for it.
-    flock "$work/jars.lock" "$checkout/.ci/build-release" 0.4 "$work/jars"
+    # The first caller builds the jars, and the others wait for it.
+    flock "$work/jars.lock" "$checkout/.ci/build-release" all "$work/jars"
     ln -sf "$PWD/target/verify.log" "$logs/$part.maven.log" # while it runs
     REVTREE_SKIPS=.ci/skips ./verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
         -Drevtree.it.jars="$work/jars" "$@" "${container_options[@]}" "${arguments[@]}" || status=$?
@@ -214,7 +214,7 @@ part_fuzz() {
 # It fails if an operation fails, never because of a time: the table in its log is for people.
 part_compare() {
     clone_checkout "$work/compare"
-    .ci/build-release 0.4 "$work/compare/benchmarks/target/releases" # the clone has no history
+    .ci/build-release all "$work/compare/benchmarks/target/releases" # the clone has no history
     "$work/compare/benchmarks/compare"
 }
 
