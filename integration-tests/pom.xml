@@ -131,7 +131,23 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Only its API is compared here; no application starts. -->
+      <groupId>io.revtree</groupId>
+      <artifactId>config-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Only the API of the two starters is compared here; no application starts. -->
+      <groupId>io.revtree</groupId>
+      <artifactId>revtree-client-spring-boot-starter</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.revtree</groupId>
       <artifactId>revtree-spring-boot-starter</artifactId>
       <scope>test</scope>

@@ -13,7 +13,10 @@ rules:
     branches: [main, "tom/*"]
   - who: ["group:corp/reviewers"]
     read: *all
-    approve: ["/cables/**", "/limits"]
+    approve: ["/cables/**", "/limits", "/vlans/707"]
+  - who: ["token:checker"]
+    read: *all
+    approve: ["/vlans/700"]
   - &guest
     who: ["user:corp/uma"]
     read: ["/limits"]
@@ -26,3 +29,5 @@ rules:
 protect:
   - {branch: main, paths: ["/cables/**"]}
   - {branch: "m*", paths: ["/limits"], approvals: 2}
+  - {branch: main, paths: ["/vlans/700"], approvals: 0, required: ["token:checker"]}
+  - {branch: main, paths: ["/vlans/707"]}

@@ -3,8 +3,9 @@ receivers:
   program:
     url-file: program.url
     secret: whsec_c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0
-    events: [commit, proposal, rollback, halt, brake]
+    events: [commit, proposal, comment, rollback, halt, brake]
     paths: ["/cables/**"]
+    paths-for: [commit, comment]
   chat:
     url-file: chat.url
     format: slack

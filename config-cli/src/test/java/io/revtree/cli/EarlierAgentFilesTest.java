@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 class EarlierAgentFilesTest {
 
+    private static final String BACK_TO_1 = "1 -> 1, certain: false";
+
     @TempDir
     private Path folder;
 
@@ -39,7 +41,7 @@ class EarlierAgentFilesTest {
             agents.awaitApplied("idle");
 
             assertThat(calls(agents, "idle")).containsExactly("1 -> 3, certain: true");
-            assertThat(calls(agents, "killed")).containsExactly("1 -> 2, certain: false");
+            assertThat(calls(agents, "killed")).containsExactlyElementsOf(afterKill(release, "1 -> 2, certain: false"));
             assertThat(calls(agents, "unreported")).isEmpty();
             assertThat(agents.out("unreported")).content().contains("vlan: 2");
         }
@@ -56,7 +58,9 @@ class EarlierAgentFilesTest {
                 try (RunningCommand agent = agents.start(host, proxy.url(""), "1s")) {
                     agent.awaitPrinted("fell back");
                 }
-                assertThat(calls(agents, host)).containsExactly("1 -> 1, certain: false");
+                assertThat(calls(agents, host))
+                        .containsExactlyElementsOf(
+                                host.equals("killed") ? afterKill(release, BACK_TO_1) : List.of(BACK_TO_1));
                 assertThat(agents.out(host)).content().contains("vlan: 1");
             }
         }
@@ -73,6 +77,11 @@ class EarlierAgentFilesTest {
             }
             assertThat(agents.out("killed")).content().contains("vlan: 1");
         }
+    }
+
+    /** From 0.5 on, an agent keeps its call beside the file, so the next one first runs the program with the old file. */
+    private static List<String> afterKill(EarlierRelease release, String call) {
+        return release.toString().equals("0.4") ? List.of(call) : List.of(BACK_TO_1, call);
     }
 
     private static List<String> calls(SavedAgents agents, String host) {

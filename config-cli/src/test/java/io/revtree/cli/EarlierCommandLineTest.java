@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.contentOf;
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
 import io.revtree.Keyring;
+import io.revtree.client.Live;
+import io.revtree.client.RevtreeClient;
+import io.revtree.examples.access.Device;
 import io.revtree.server.RevtreeServer;
 import io.revtree.server.Role;
 import io.revtree.server.TestServers;
@@ -15,6 +18,7 @@ import io.revtree.store.KvStores;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -55,7 +59,7 @@ class EarlierCommandLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.2, 1", "0.3, 2", "0.4, 2"})
+    @CsvSource({"0.2, 1", "0.3, 2", "0.4, 2", "0.5, 2"})
     void itSharesAStore(String version, int formatVersion) throws Exception {
         CommandLineRun revtree = createTree(formatVersion);
         Map<String, String> environment = Map.of("REVTREE_STORE", "rocksdb:" + revtree.store());
@@ -67,7 +71,7 @@ class EarlierCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.4"})
+    @ValueSource(strings = {"0.3", "0.4", "0.5"})
     void itRevealsTheSecretsAndKeepsTheRulesOfThisBuild(String version) throws Exception {
         CommandLineRun revtree = createTree(2);
         String key = folder.resolve("key").toString();
@@ -93,7 +97,7 @@ class EarlierCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4")
+    @ValueSource(strings = {"0.4", "0.5"})
     void itMergesAcrossAMigrationOfThisBuild(String version) throws Exception {
         CommandLineRun revtree = createTree(2);
         assertThat(revtree.run("branch", "older").code()).isZero();
@@ -108,7 +112,7 @@ class EarlierCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4")
+    @ValueSource(strings = {"0.4", "0.5"})
     void itsAgentGetsCallsFromTheServer(String version) throws Exception {
         CommandLineRun revtree = createTreeForAgents();
         try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
@@ -128,7 +132,7 @@ class EarlierCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4")
+    @ValueSource(strings = {"0.4", "0.5"})
     void itsServerWorksForTheAgentAndTheCommandsOfThisBuild(String version) throws Exception {
         CommandLineRun revtree = createTreeForAgents();
         Process server = serve(version, revtree);
@@ -144,7 +148,7 @@ class EarlierCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4")
+    @ValueSource(strings = {"0.4", "0.5"})
     void thisBuildShowsAndSteersTheWavesOfItsServer(String version) throws Exception {
         CommandLineRun revtree = createTreeForAgents();
         assertThat(start(
@@ -172,9 +176,34 @@ class EarlierCommandLineTest {
                     .doesNotContain(" of ,");
             assertThat(revtree.run(through(url, "retry", "web", "--all")).code())
                     .isZero();
-            assertThat(revtree.run(through(url, "retry", "web", "/devices/a", "--give-up"))
-                            .err())
-                    .contains("give_up");
+            if (version.equals("0.4")) {
+                assertThat(revtree.run(through(url, "retry", "web", "/devices/a", "--give-up"))
+                                .err())
+                        .contains("give_up");
+            }
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "0.5")
+    void itsServerWorksForTheClientOfThisBuild(String version) throws Exception {
+        CommandLineRun revtree = createTreeForAgents();
+        Process server = serve(version, revtree);
+        try {
+            String url = "http://" + URI.create(server.inputReader().readLine()).getAuthority();
+            try (RevtreeClient client =
+                    RevtreeClient.to(url).tokenFile(folder.resolve("token")).timeout(Duration.ofMinutes(2))) {
+                Live<Device> device = client.watch("/devices/a", Device.class);
+                assertThat(device.get().getVlan()).isEqualTo(5);
+                assertThat(revtree.run(through(url, "set", "/devices/a", "vlan=6"))
+                                .code())
+                        .isZero();
+                RunningCommand.await(
+                        () -> device.get().getVlan() == 6,
+                        () -> device.staleReason().toString());
+            }
         } finally {
             server.destroyForcibly().waitFor();
         }
@@ -235,7 +264,9 @@ class EarlierCommandLineTest {
         "0.3, 2, --store, https",
         "0.3, 2, --server, http",
         "0.4, 2, --store, http",
-        "0.4, 2, --server, http"
+        "0.4, 2, --server, http",
+        "0.5, 2, --store, http",
+        "0.5, 2, --server, http"
     })
     void itWorksThroughTheServer(String version, int formatVersion, String option, String scheme) throws Exception {
         CommandLineRun revtree = createTree(formatVersion);

@@ -9,6 +9,7 @@ import io.revtree.server.RevtreeServer;
 import io.revtree.server.TestServers;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,13 +46,15 @@ class EarlierNotificationsTest {
     static List<JsonObject> deliver(EarlierRelease release, int count, Path folder) throws IOException {
         CommandLineRun revtree = release.onItsTree(folder);
         Path receivers = Files.copy(release.folder().resolve("notify.yaml"), folder.resolve("notify.yaml"));
+        String url = "rocksdb:" + revtree.store();
         try (WebhookInbox inbox = new WebhookInbox()) {
             List.of("program", "chat").forEach(name -> revtree.file(name + ".url", inbox.url("/" + name)));
-            try (KvStore store = KvStores.open("rocksdb:" + revtree.store());
+            try (KvStore store = KvStores.open(url);
                     ConfigRoot root = ConfigRoot.builder(store).clock(CLOCK).load();
                     RevtreeServer server = TestServers.builder(root)
                             .port(0)
-                            .notifications(receivers)
+                            .treeName("lab")
+                            .notifications(receivers, StoreUrl.parse(url))
                             .start()) {
                 RunningCommand.await(() -> inbox.posts.size() >= count, inbox.posts::toString);
             }
@@ -62,15 +65,16 @@ class EarlierNotificationsTest {
         }
     }
 
-    /** Returns a request without its sentences for people. */
+    /** Returns a request without its sentences for people, and without the names of this machine and its folders. */
     private static JsonObject promised(WebhookInbox.Post post) {
         JsonObject request = new JsonObject();
         request.addProperty("receiver", post.path());
         request.addProperty("id", String.join(",", post.headers().getOrDefault("webhook-id", List.of())));
-        String prose = post.body().contains("\"reconciler\":") ? "title|reason" : "text|reason";
+        String prose = post.body().contains("\"reconciler\":") ? "title" : "text";
         request.add(
                 "body",
-                JsonParser.parseString(post.body().replaceAll("\"(" + prose + ")\":\"[^\"]*\"", "\"$1\":\"<prose>\"")));
+                JsonParser.parseString(post.body()
+                        .replaceAll("\"(" + prose + "|reason|store|server)\":\"[^\"]*\"", "\"$1\":\"<prose>\"")));
         return request;
     }
 }

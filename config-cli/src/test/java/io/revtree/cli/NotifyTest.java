@@ -190,7 +190,7 @@ class NotifyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.4"})
+    @ValueSource(strings = {"0.3", "0.4", "0.5"})
     @Tag("ci")
     void theBrakesOfAnEarlierReleaseAreSentAndItsUpkeepLosesNothing(String version) throws Exception {
         try (EarlierLibrary earlier = new EarlierLibrary(version);

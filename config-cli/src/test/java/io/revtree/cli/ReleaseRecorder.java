@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Records the command line of a release. It runs only on request, as {@code integration-tests/releases/README.md} describes. */
 class ReleaseRecorder {
 
-    /** The events that wait in the saved tree: a commit, six of proposals, a rollback, two halts, and a brake for both receivers. */
-    private static final int NOTIFICATIONS = 12;
+    /** The events that wait in the saved tree: a commit, seven of proposals, a comment, a rollback, two halts, and two brakes twice. */
+    private static final int NOTIFICATIONS = 16;
 
     @TempDir
     private Path folder;

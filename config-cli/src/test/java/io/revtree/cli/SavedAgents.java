@@ -120,7 +120,10 @@ final class SavedAgents implements AutoCloseable {
                         "--out=" + out(host),
                         "--fall-back=" + fallBack,
                         "--",
-                        home.resolve("agent.sh").toString());
+                        // An agent remembers its command, so that must not name the folder of the recording.
+                        "sh",
+                        "-c",
+                        "exec \"$STATE_DIRECTORY/../agent.sh\"");
     }
 
     void setVlan(String host, int vlan) {

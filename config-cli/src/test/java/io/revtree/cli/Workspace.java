@@ -82,6 +82,7 @@ final class Workspace {
                 "reconcile push /switches/* --refs --read /dns --key-file ./lab.key --instance first -- ./driver.sh",
                 2);
         succeed("set /profiles/spare vlan=31 --propose --author anna -m renumber");
+        succeed("comment 1 saved --author bert");
         revtree.file("next/lab.proto", read("lab.proto").replace("string owner = 4;", "reserved 4;"));
         succeed("migrate --schema ./next/lab.proto --drop Lab.owner --propose --author anna -m disown");
     }
@@ -117,10 +118,31 @@ final class Workspace {
         succeed("init --schema ./inferred.proto --root config.Root --store rocksdb:./inferred");
         succeed("import ./hosts /hosts -m import --store rocksdb:./inferred");
 
+        createFleet();
+
         keepEdit("/dns", "s/lab.example/kept.example/", "kept.json");
         keepEdit("/switches/a", "s/revtree:sealed:[^\"]*/from-an-editor/", "locked.json");
         LoginFile login = loginFile();
         login.locked(() -> login.write(LOGIN));
+    }
+
+    /** Creates a store whose hosts inherit, and whose schema has the options of the native form, and files that it lacks. */
+    private void createFleet() {
+        revtree.file("fleet/groups/all.yaml", "mtu: 1500\nntp: {server: a}\nmode: 0644\n");
+        revtree.file("fleet/groups/web.yaml", "mtu: 9000\ntoken: public\n");
+        revtree.file("fleet/hosts/h1.yaml", "groups: [web]\nntp: {burst: true}\nenabled: false\n");
+        revtree.file("fleet/hosts/h2.yaml", "mtu: 1400\nports: {eth0: 1}\nmotd: '{{ name }}'\n");
+        revtree.file("fleet/zones/z1.yaml", "www.example: 192.0.2.1\nmail.example: 192.0.2.2\n");
+        revtree.file("log.csv", "entry\nfirst\n");
+        String infer = "infer ./fleet/groups ./fleet/hosts ./fleet/zones ./log.csv --key /log="
+                + " --inherits Host=/groups/all,groups --inherit-deep Host --refers-to Host.groups=/groups"
+                + " --map-at /hosts/*%20ports --no-secret /groups/*%20token";
+        revtree.file("fleet.proto", succeed(infer).out());
+        succeed("init --schema ./fleet.proto --root config.Root --store rocksdb:./layers");
+        succeed("import ./fleet -m import --store rocksdb:./layers");
+        revtree.file(
+                "later/h3.yaml",
+                "groups: [web]\npin: '4711'\nsession_token: none\nlabels: {rack: r1}\nusers: [{login: ann}]\n");
     }
 
     private void keepEdit(String path, String substitution, String name) throws IOException {

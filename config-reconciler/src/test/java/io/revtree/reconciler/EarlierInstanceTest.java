@@ -26,8 +26,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The reconcilers of releases 0.3 and 0.4 meet the records of this one. */
+/** The reconcilers of earlier releases meet the records of this one. */
 @Tag("ci")
 class EarlierInstanceTest extends Campuses {
 
@@ -229,11 +231,41 @@ class EarlierInstanceTest extends Campuses {
     }
 
     @Test
-    void itEditsTheRecordsOfAgentsWithoutWavesAndKeepsTheirSightings() throws Exception {
+    void itCarriesOnARolloutOfThisBuildAndHandsItBack() throws Exception {
+        ConfigRoot root = create(3);
+        Reconciler first = start(push(root).waves("1,2").soak(Duration.ofHours(1)), target -> {});
+        awaitSoak(root, 1);
+        first.close();
+
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.5"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+        AtomicInteger oldCalls = new AtomicInteger();
+        Object instance = start(earlier, old, oldCalls);
+        root.reconcilers().passWave("push", 1, 1);
+        awaitSoak(root, 2);
+        earlier.call(instance, "close");
+        earlier.pruneAndCollect(old, Duration.ZERO);
+        assertThat(oldCalls).hasValue(1);
+
+        start(root);
+        root.reconcilers().passWave("push", 1, 2);
+        assertThat(arrived(root)).containsExactly("s0", "s2");
+        assertThat(root.verify().faults()).isEmpty();
+    }
+
+    private void awaitSoak(ConfigRoot root, int applied) throws Exception {
+        await(() -> status(root).applied() == applied
+                && Objects.requireNonNull(status(root).rollouts()).open().stream()
+                        .anyMatch(rollout -> rollout.phase() == Rollout.Phase.SOAKING));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4", "0.5"})
+    void itEditsTheRecordsOfAgentsWithoutWavesAndKeepsTheirSightings(String version) throws Exception {
         ConfigRoot root = create(2);
         push(root).registerForAgents(List.of(), false);
         root.reconcilers().retry("push", path("s0"));
-        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
+        EarlierLibrary earlier = closing(new EarlierLibrary(version));
         Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
 
         assertThat(earlier.call(earlier.call(old, "reconcilers"), "retry", "push", "/"))

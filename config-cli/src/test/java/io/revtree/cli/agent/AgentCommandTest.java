@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -330,11 +331,13 @@ class AgentCommandTest {
     }
 
     static Stream<Named<String>> scripts() throws IOException {
-        return Stream.of(
-                Named.of("present", shown("#!/bin/sh")),
-                Named.of(
-                        "0.4",
-                        Files.readString(Path.of("src/test/resources/io/revtree/cli/release/guide-agent-0.4.sh"))));
+        Map<String, String> names =
+                new LinkedHashMap<>(Map.of(shown("#!/bin/sh").strip(), "present"));
+        for (String version : List.of("0.4", "0.5")) {
+            Path script = Path.of("src/test/resources/io/revtree/cli/release/guide-agent-" + version + ".sh");
+            names.putIfAbsent(Files.readString(script).strip(), version);
+        }
+        return names.entrySet().stream().map(script -> Named.of(script.getValue(), script.getKey()));
     }
 
     @ParameterizedTest

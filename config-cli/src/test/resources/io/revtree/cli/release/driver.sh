@@ -5,5 +5,6 @@ printf '{"stdin":%s,"arguments":"%s","environment":{"SITE":"%s","REVTREE_STORE":
     "$input" "$*" "${SITE-unset}" "${REVTREE_STORE-unset}" "${REVTREE_AUTHOR-unset}" >>"${0%/*}/calls"
 case "$*" in
 *refuse*) exit 65 ;;
+*absent*) exit 69 ;;
 *fail-once*) ! printf '%s\n' "$input" | grep -q '"attempt": *1[,}]' ;;
 esac

@@ -2,8 +2,11 @@ package io.revtree.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +26,7 @@ class CompiledProgramsIT {
     @ParameterizedTest(name = "{0}: a program gives the same results")
     @MethodSource("io.revtree.it.release.Release#all")
     void aCompiledProgramGivesTheSameResults(Release release) throws ReflectiveOperationException {
-        Class<?> program = programs(release).loadClass("io.revtree.it.release.program.SampleProgram");
+        Class<?> program = release.programs().loadClass("io.revtree.it.release.program.SampleProgram");
         try (KvStore store = KvStores.open("memory:")) {
             Object lines = program.getMethod("apply", KvStore.class)
                     .invoke(program.getConstructor().newInstance(), store);
@@ -31,10 +34,23 @@ class CompiledProgramsIT {
         }
     }
 
+    static Stream<Release> releasesWithOwnStore() {
+        return Release.all().stream()
+                .filter(release -> release.isLastWith(later -> store(later).equals(store(release))));
+    }
+
+    /** Returns the class files of the store and its test. */
+    private static List<ByteString> store(Release release) {
+        return Zip.read(release.read("programs.jar")).entrySet().stream()
+                .filter(file -> file.getKey().matches("io/revtree/store/tck/.*\\.class"))
+                .map(file -> ByteString.copyFrom(file.getValue()))
+                .toList();
+    }
+
     @ParameterizedTest(name = "{0}: a store keeps the contract")
-    @MethodSource("io.revtree.it.release.Release#all")
+    @MethodSource("releasesWithOwnStore")
     void aCompiledStoreKeepsTheContract(Release release) throws ReflectiveOperationException {
-        Class<?> contract = programs(release).loadClass("io.revtree.store.tck.TinyStoreTest");
+        Class<?> contract = release.programs().loadClass("io.revtree.store.tck.TinyStoreTest");
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(contract))
                 .build();
@@ -45,9 +61,5 @@ class CompiledProgramsIT {
                 .extracting(failure -> failure.getTestIdentifier().getDisplayName() + ": " + failure.getException())
                 .isEmpty();
         assertThat(summary.getTestsSucceededCount()).isPositive();
-    }
-
-    private static JarClasses programs(Release release) {
-        return new JarClasses(release.read("programs.jar"));
     }
 }

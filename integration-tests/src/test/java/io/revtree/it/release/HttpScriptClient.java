@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.io.BufferedReader;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -67,12 +68,30 @@ final class HttpScriptClient implements Client {
             return new JsonPrimitive(
                     HexFormat.of().formatHex(events == 0 ? body.readAllBytes() : body.readNBytes(events)));
         }
+        if (type.startsWith("application/vnd.revtree.live")) {
+            return frames(new DataInputStream(body), events);
+        }
         Stream<String> lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8)).lines();
         if (type.startsWith("text/event-stream")) {
             return events(lines.iterator(), events);
         }
         String text = lines.collect(Collectors.joining("\n"));
         return type.contains("json") ? JsonParser.parseString(text) : new JsonPrimitive(text);
+    }
+
+    /** Reads the frames of a live value, and passes over those of unknown kinds, as clients do. */
+    private static JsonArray frames(DataInputStream body, int count) throws IOException {
+        JsonArray frames = new JsonArray();
+        while (frames.size() < count) {
+            String kind = Character.toString(body.readUnsignedByte());
+            String content = HexFormat.of().formatHex(body.readNBytes(body.readInt()));
+            if ("TVH".contains(kind)) {
+                JsonObject frame = new JsonObject();
+                frame.addProperty(kind, content);
+                frames.add(frame);
+            }
+        }
+        return frames;
     }
 
     /** Reads server-sent events, and passes over those without data, as browsers do. */

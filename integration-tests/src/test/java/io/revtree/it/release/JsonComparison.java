@@ -38,8 +38,15 @@ final class JsonComparison {
 
     private static boolean isProse(JsonObject object, String member) {
         return switch (member) {
-            case "halted", "paused", "problem", "refusal", "remedy", "why_not_approve", "why_not_land", "why_void" ->
-                true;
+            case "halted",
+                    "obstacle",
+                    "paused",
+                    "problem",
+                    "refusal",
+                    "remedy",
+                    "why_not_approve",
+                    "why_not_land",
+                    "why_void" -> true;
             case "message" -> object.has("rule"); // of a violation, not of a commit
             case "reason" -> object.has("overdue") || object.has("phase"); // of a deadline or a halt, not of an error
             case "held" -> object.has("state"); // of a target, not their number

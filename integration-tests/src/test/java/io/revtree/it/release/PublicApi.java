@@ -1,6 +1,7 @@
 package io.revtree.it.release;
 
 import io.revtree.ConfigRoot;
+import io.revtree.client.RevtreeClient;
 import io.revtree.metrics.RevtreeMetrics;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
@@ -52,7 +53,9 @@ final class PublicApi {
             AccessPolicy.class,
             RevtreeServer.class,
             RevtreeMetrics.class,
-            ConfigChanged.class);
+            ConfigChanged.class,
+            RevtreeClient.class,
+            load("io.revtree.client.spring.RevtreeClientAutoConfiguration"));
 
     /** The service, the inner packages of server and reconciler, and the generated code whose source {@link GrpcServices} holds. */
     private static final String INTERNAL = "io/revtree/(v1|server/[a-z]+|service|reconciler/internal)/.*";
@@ -67,6 +70,15 @@ final class PublicApi {
     private static final String MODULE = "module-info.class";
 
     private PublicApi() {}
+
+    /** A class literal would make the compiler warn of Spring's annotations, which are not on the class path. */
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName(name, false, PublicApi.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(e);
+        }
+    }
 
     /** Returns the jar for the classes of this test run. */
     static byte[] ofThisBuild() {

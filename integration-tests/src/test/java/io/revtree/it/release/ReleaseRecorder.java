@@ -2,7 +2,6 @@ package io.revtree.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.nimbusds.jose.JOSEException;
 import io.revtree.ConfigRoot;
 import io.revtree.it.release.program.SampleProgram;
 import io.revtree.it.release.program.Site;
@@ -42,6 +41,7 @@ class ReleaseRecorder {
             "heads/~deadlines",
             "heads/~folder/.+",
             "heads/~proposals",
+            "heads/~comments",
             "heads/~unknown",
             "tags/v1.0",
             "tags/~folder/profiles/[^/]+",
@@ -55,6 +55,7 @@ class ReleaseRecorder {
             "leases/notify/[^/]+",
             "leases/notify/.+/commit-.+",
             "leases/notify/.+/proposal",
+            "leases/notify/.+/comment",
             "leases/notify/.+/rollback",
             "leases/notify/.+/halt",
             "leases/notify/.+/brake");
@@ -62,13 +63,14 @@ class ReleaseRecorder {
     private final Release release = Release.of(System.getProperty("revtree.it.release", "next"));
 
     @Test
-    void recordTheRelease(@TempDir Path folder) throws IOException, InterruptedException, JOSEException {
+    void recordTheRelease(@TempDir Path folder) throws Exception {
         release.write("api.jar", PublicApi.ofThisBuild());
         release.writeLines("urls.txt", StoreUrls.ofThisBuild());
         release.write("programs.jar", programs());
         ServerRecorder.recordCallers(release, folder);
         recordTree(TreeBackup.all(), folder);
         ServerRecorder.recordConversations(release, folder);
+        new SavedClient(release, folder).record();
     }
 
     private void recordTree(List<TreeBackup> engines, Path folder) throws IOException, InterruptedException {
@@ -89,6 +91,9 @@ class ReleaseRecorder {
                 rollouts.leaveBraked();
                 rollouts.leaveOpen();
                 rollouts.leaveForAgents();
+                rollouts.leaveNative();
+                rollouts.leaveAbsent();
+                rollouts.leaveIdentity();
             }
             ServerRecorder.addServerRecords(release, store, earlier, folder);
             InterruptedWork.leave(store, earlier);

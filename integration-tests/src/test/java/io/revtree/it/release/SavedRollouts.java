@@ -2,6 +2,7 @@ package io.revtree.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.it.release.program.Device;
 import io.revtree.it.stand.Eventually;
@@ -13,8 +14,9 @@ import io.revtree.status.TargetStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
-/** Carries on the roll-outs that {@link UnfinishedRollouts} left in a saved tree. It checks what devices get, and not in which wave. */
+/** Carries on the reconcilers with branches of their own in a saved tree. It checks what devices get, and not in which wave. */
 final class SavedRollouts {
 
     private final ConfigRoot root;
@@ -60,6 +62,60 @@ final class SavedRollouts {
             awaitEnd(stopped);
         }
         assertCalls("d2: 2", "d3: 2");
+    }
+
+    void callTheAbsentOne() {
+        assertThat(target("absent", "d1").isAbsent()).isTrue();
+        assertThat(root.reconcilers()
+                        .arrivals("absent", List.of("absent"))
+                        .get(0)
+                        .excused())
+                .containsExactly("/devices/d1");
+        try (Reconciler absent = start(UnfinishedRollouts.reconciler(root, "absent"))) {
+            root.reconcilers().retry("absent", "/devices/d1");
+            awaitEnd(absent);
+        }
+        assertCalls("d1: 2");
+    }
+
+    /** The reconciler names no identity, so the stored one must turn the second replacement into a move too. */
+    void moveByTheIdentity() {
+        UnfinishedRollouts.replace(root.branch("identity"), 2, "d6");
+        try (Reconciler identity = UnfinishedRollouts.reconciler(root, "identity")
+                .start(target -> calls.add(target.path()
+                        + (target.isRemoved() ? " to " + target.movedTo() : " from " + target.movedFrom())))) {
+            awaitCalls(identity, 4);
+        }
+        assertCalls(
+                "/devices/d1 to /devices/d5",
+                "/devices/d5 from /devices/d1",
+                "/devices/d2 to /devices/d6",
+                "/devices/d6 from /devices/d2");
+    }
+
+    /** Needs a root without a schema of its own, since the generated classes lack the inherited field. */
+    void callTheHeir() {
+        try (Reconciler inheriting = Reconciler.builder(root, "inheriting", "/devices/*", Message.class)
+                .branch("inheriting")
+                .collectGarbage(false)
+                .start(target ->
+                        calls.add(target.path() + ": " + ntp(target.applied()) + " -> " + ntp(target.wanted())))) {
+            awaitCalls(inheriting, 1);
+        }
+        assertCalls("/devices/d1: gold.example -> next.example");
+    }
+
+    private static Object ntp(@Nullable Message device) {
+        return device == null
+                ? "absent"
+                : device.getField(device.getDescriptorForType().findFieldByName("ntp"));
+    }
+
+    private void awaitCalls(Reconciler running, int count) {
+        Eventually.holds(
+                "the targets of " + running.name() + " are applied",
+                () -> calls.size() >= count
+                        && root.reconcilers().status(running.name()).hasArrived());
     }
 
     /** The call for a freed device shows that the reconciler has had its chance to call the others. */

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.ConfigBranch;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.Migration;
 import io.revtree.Retention;
 import io.revtree.Verification;
 import io.revtree.internal.commit.branch.SideBranch;
@@ -44,6 +47,10 @@ class SavedTreeIT {
         return List.of(new RocksDbBackup());
     }
 
+    List<Release> releases() {
+        return Release.all();
+    }
+
     Stream<Arguments> trees() {
         return treesOf(release -> true);
     }
@@ -60,12 +67,18 @@ class SavedTreeIT {
         return treesOf(release -> release.isAtLeast("0.4"));
     }
 
+    Stream<Arguments> treesWithInheritance() {
+        return treesOf(release -> release.isAtLeast("0.5"));
+    }
+
     private Stream<Arguments> treesOf(Predicate<Release> wanted) {
-        return Release.all().stream()
-                .filter(wanted)
-                .flatMap(release -> engines().stream()
-                        .filter(engine -> release.isAtLeast(engine.firstRelease()))
-                        .map(engine -> Arguments.of(release, engine)));
+        return onEachEngine(releases().stream().filter(wanted));
+    }
+
+    Stream<Arguments> onEachEngine(Stream<Release> releases) {
+        return releases.flatMap(release -> engines().stream()
+                .filter(engine -> release.isAtLeast(engine.firstRelease()))
+                .map(engine -> Arguments.of(release, engine)));
     }
 
     @ParameterizedTest(name = "{0}, {1}: every branch, tag and commit is there with its content")
@@ -165,6 +178,10 @@ class SavedTreeIT {
             rollouts.correctTheHaltedOne("refused");
             rollouts.correctTheHaltedOne("unhealthy");
             rollouts.passTheStoppedOne();
+            if (release.isAtLeast("0.5")) {
+                rollouts.callTheAbsentOne();
+                rollouts.moveByTheIdentity();
+            }
             assertThat(root.verify().faults()).isEmpty();
         }
     }
@@ -184,6 +201,28 @@ class SavedTreeIT {
                     .isEqualTo("7");
             assertThat(root.getField("/racks/r9", "feed").value()).isEqualTo("mains");
             assertThat(root.head().schema().root().findFieldByName("contact")).isNull();
+        }
+    }
+
+    @ParameterizedTest(name = "{0}, {1}: its nodes inherit, and its named migrations do not run again")
+    @MethodSource("treesWithInheritance")
+    void savedLayersAndNamesOfMigrationsHold(Release release, TreeBackup engine) {
+        try (KvStore store = engine.open(release);
+                ConfigRoot root = ConfigRoot.builder(store).clock(Release.CLOCK).load()) {
+            new SavedRollouts(root).callTheHeir();
+            ConfigSnapshot effective = root.at("inheriting").effective();
+            assertThat(effective.getField("/devices/d3", "ntp").value()).isEqualTo("base.example");
+            assertThat(effective.getField("/devices/d1", "labels.country").value())
+                    .isEqualTo("Portugal");
+
+            ConfigBranch named = root.branch("named");
+            Commit head = named.head().commit();
+            for (String name : List.of("no-contact", "mains")) {
+                named.migrate(Migration.to(named.head().schema())
+                        .map("Rack.feed", "A", "mains")
+                        .named(name));
+            }
+            assertThat(named.refresh().commit()).isEqualTo(head);
         }
     }
 
@@ -222,6 +261,9 @@ class SavedTreeIT {
                     .containsExactlyInAnyOrder("/devices/d2: 20 -> 2", "/devices/d1: 10 Kennwört -> 10 Kennwört");
             try (ServedRelease server = new ServedRelease(release, store, Release.CLOCK, true, folder)) {
                 work.landTheProposal(server);
+                if (release.isAtLeast("0.5")) {
+                    work.landTheSharedProposal(server);
+                }
             }
             Verification verification = root.verify();
             assertThat(verification.faults()).isEmpty();

@@ -146,7 +146,21 @@ final class SavedWork {
             assertThat(all.getAsJsonArray("proposals"))
                     .extracting(
                             proposal -> proposal.getAsJsonObject().get("state").getAsString())
-                    .containsExactly("open", "landed", "rejected", "landed");
+                    .endsWith("open", "landed", "rejected", "landed");
+        }
+    }
+
+    /** Each of the two saved approvals covers one of the changed paths, and one of them is that of a required approver. */
+    void landTheSharedProposal(ServedRelease server) throws IOException, InterruptedException {
+        try (Client client = server.client("http")) {
+            JsonObject landed = client.send(ScriptLine.parse("POST /v1/proposals/5/land", server));
+            assertThat(landed.get("status").getAsInt()).as("%s", landed).isEqualTo(200);
+            assertThat(root.refresh().commit().message()).contains("Approved-by: corp:gil", "Approved-by: checker");
+            JsonObject review =
+                    client.send(ScriptLine.parse("GET /v1/proposals/5", server)).getAsJsonObject("body");
+            assertThat(review.getAsJsonArray("comments"))
+                    .extracting(comment -> comment.getAsJsonObject().get("text").getAsString())
+                    .containsExactly("Tested.\nNo faults in Jyväskylä.");
         }
     }
 }

@@ -21,7 +21,8 @@ import java.util.Set;
 record ScriptLine(String target, Map<String, String> headers, ByteString body, int events, Set<String> free) {
 
     /** Sentences for people, values that clients only send back, and times by the real clock. */
-    private static final Set<String> ALWAYS_FREE = Set.of("detail", "etag", "ETag", "Set-Cookie", "left", "now");
+    private static final Set<String> ALWAYS_FREE =
+            Set.of("detail", "warnings", "carries", "held_places", "etag", "ETag", "Set-Cookie", "left", "now");
 
     static ScriptLine parse(String line, ServedRelease server) {
         List<String> parts = List.of(server.expand(line).split(" \\| ", -1));

@@ -18,6 +18,7 @@ import io.revtree.server.ServerMetrics;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStore;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -93,6 +94,14 @@ final class ServedRelease implements AutoCloseable {
                         server.uri(),
                         GrpcServices.read(release.read("services.binpb")),
                         root.head().schema().root());
+    }
+
+    URI uri() {
+        return server.uri();
+    }
+
+    ConfigRoot root() {
+        return root;
     }
 
     String token(String caller) {

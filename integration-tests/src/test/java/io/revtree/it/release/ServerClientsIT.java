@@ -8,6 +8,7 @@ import io.revtree.it.stand.Eventually;
 import io.revtree.store.KvStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +21,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ServerClientsIT {
 
     /** Release 0.1 has no server. */
-    static Stream<Release> releases() {
-        return Release.all().stream().skip(1);
+    private static Stream<Release> releases() {
+        return Release.since("0.2").stream();
+    }
+
+    static Stream<Release> releasesWithOwnDeclarations() {
+        return releases()
+                .filter(release ->
+                        release.isLastWith(later -> declarations(later).containsAll(declarations(release))));
     }
 
     static Stream<Arguments> conversations() {
@@ -29,7 +36,13 @@ class ServerClientsIT {
                 .flatMap(release -> (release.isAtLeast("0.3")
                                 ? Stream.of("http", "grpc", "http-access", "grpc-access", "store")
                                 : Stream.of("http", "grpc"))
+                        .filter(name -> release.isLastWith(later -> repeats(later, release, name)))
                         .map(name -> Arguments.of(release, name)));
+    }
+
+    private static boolean repeats(Release later, Release release, String conversation) {
+        return later.readLines(conversation + ".txt").equals(release.readLines(conversation + ".txt"))
+                && later.hasLinesOf(release, conversation + "-metrics.txt");
     }
 
     @ParameterizedTest(name = "{0}, {1}: the tokens are valid, and answers and metrics have lost nothing")
@@ -54,9 +67,12 @@ class ServerClientsIT {
     }
 
     @ParameterizedTest(name = "{0}: every method, message and field of gRPC is declared as it was")
-    @MethodSource("releases")
+    @MethodSource("releasesWithOwnDeclarations")
     void everyDeclarationOfTheServicesIsStillThere(Release release) {
-        assertThat(GrpcServices.declarations(GrpcServices.ofThisBuild()))
-                .containsAll(GrpcServices.declarations(release.read("services.binpb")));
+        assertThat(GrpcServices.declarations(GrpcServices.ofThisBuild())).containsAll(declarations(release));
+    }
+
+    private static Collection<String> declarations(Release release) {
+        return GrpcServices.declarations(release.read("services.binpb"));
     }
 }

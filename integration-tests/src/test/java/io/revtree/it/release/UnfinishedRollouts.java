@@ -10,8 +10,10 @@ import io.revtree.it.stand.Eventually;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.TargetAbsent;
 import io.revtree.reconciler.WaveCheck;
 import io.revtree.status.Deadline;
+import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Rollout;
 import io.revtree.status.Rollouts;
 import java.io.IOException;
@@ -70,10 +72,9 @@ final class UnfinishedRollouts {
                 .tolerate(1)
                 .window("08:00-20:00 UTC");
         runUntil(open, target -> {}, Rollout.Phase.SOAKING);
-        root.reconcilers().passWave("open", rollouts(root, "open").open().get(0).number(), 1);
-        runUntil(open, target -> {}, Rollout.Phase.SOAKING);
         branch.transactVoid(
                 tx -> List.of("/devices/d1", "/devices/d4").forEach(path -> tx.setField(path, "profile", "gold")));
+        root.reconcilers().passWave("open", rollouts(root, "open").open().get(0).number(), 1);
         runUntil(open, target -> {}, Rollout.Phase.SOAKING, Rollout.Phase.SOAKING);
     }
 
@@ -118,6 +119,57 @@ final class UnfinishedRollouts {
         staged("agents").waves("1,100%").registerForAgents(List.of(), false);
     }
 
+    /** Leaves {@code native}, for agents that get the native form. {@code saved-tree.txt} lets that of d1 name an unknown call. */
+    void leaveNative() {
+        setVlans(branch("native"), 2);
+        reconciler(root, "native").nativeForm(true).registerForAgents(List.of(), false);
+    }
+
+    /** Leaves {@code absent}: the roll-out has ended without d1, which is switched off. */
+    void leaveAbsent() {
+        setVlans(applied("absent"), 2);
+        try (Reconciler absent = staged("absent")
+                .excuseAbsent(true)
+                .backoff(HALF_A_DAY, HALF_A_DAY)
+                .start(target -> {
+                    if (target.path().equals("/devices/d1")) {
+                        throw new TargetAbsent("switched off");
+                    }
+                })) {
+            Eventually.holds("only d1 is left", () -> {
+                assertThat(rollouts(root, absent.name()).open()).isEmpty();
+                ReconcilerStatus status = root.reconcilers().status(absent.name());
+                return status.absent() == 1 && status.due() == 1;
+            });
+        }
+    }
+
+    /** Leaves {@code identity}, which has no waves, and finds devices by their VLAN. The calls for replacing d1 by d5 are due. */
+    void leaveIdentity() {
+        ConfigBranch branch = branch("identity");
+        branch.transactVoid(tx -> DEVICES.forEach(path -> tx.setField(path, "vlan", 1 + DEVICES.indexOf(path))));
+        try (Reconciler identity = reconciler(root, "identity").identity("vlan").start(target -> {})) {
+            awaitArrival(identity);
+            root.reconcilers().pause("identity", "carol");
+            replace(branch, 1, "d5");
+            Eventually.holds(
+                    "the reconciler has seen the commit",
+                    () -> branch.head()
+                            .commit()
+                            .id()
+                            .equals(root.reconcilers().status("identity").commit()));
+        }
+        root.reconcilers().resume("identity");
+    }
+
+    /** Replaces a device of the branch {@code identity} by one with the same VLAN, and with other values. */
+    static void replace(ConfigBranch branch, int vlan, String id) {
+        branch.transactVoid(tx -> {
+            tx.remove("/devices/d" + vlan);
+            tx.add("/devices", Device.newBuilder().setId(id).setVlan(vlan).build());
+        });
+    }
+
     private Reconciler.Builder<Device> staged(String name) {
         return reconciler(root, name).waves(WAVES).waveTimeout(HALF_A_DAY);
     }
@@ -142,11 +194,16 @@ final class UnfinishedRollouts {
     private ConfigBranch applied(String name) {
         ConfigBranch branch = branch(name);
         try (Reconciler plain = reconciler(root, name).start(target -> {})) {
-            Eventually.holds(
-                    "all is applied",
-                    () -> plain.isActive() && root.reconcilers().status(name).hasArrived());
+            awaitArrival(plain);
         }
         return branch;
+    }
+
+    private void awaitArrival(Reconciler running) {
+        Eventually.holds(
+                "all is applied",
+                () -> running.isActive()
+                        && root.reconcilers().status(running.name()).hasArrived());
     }
 
     private void runUntil(Reconciler.Builder<Device> builder, Driver<Device> driver, Rollout.Phase... phases) {

@@ -57,8 +57,15 @@ final class ApplicationRun implements AutoCloseable {
             "--revtree.reconcilers.staged.tolerate=1",
             "--revtree.reconcilers.staged.wave-timeout=1h",
             "--revtree.reconcilers.staged.window=08:00-20:00 UTC",
+            "--revtree.reconcilers.staged.excuse-absent=true",
+            "--revtree.reconcilers.staged.identity=vendor",
             "--revtree.reconcilers.idle.enabled=false",
-            "--revtree.reconcilers.idle.sealed=true");
+            "--revtree.reconcilers.idle.sealed=true",
+            "--revtree.client.url=<no server>",
+            "--revtree.client.token-file=<folder>/token",
+            "--revtree.client.ca-file=",
+            "--revtree.client.cache=<folder>/cache",
+            "--revtree.client.timeout=30");
 
     /** The requests to a new application: method, path, and JSON. A PUT sends the last ETag. */
     static final List<String> REQUESTS = List.of(
@@ -95,7 +102,11 @@ final class ApplicationRun implements AutoCloseable {
             "POST /trials {\"name\":\"cem\"}",
             "POST /trials/main/confirm",
             "GET /actuator/health/revtree",
-            "GET /accounts/metrics");
+            "GET /accounts/metrics",
+            "GET /waves/options",
+            "POST /migrations",
+            "GET /client/watches",
+            "GET /actuator/health/revtreeClient");
 
     /** Members whose values are not promised: sentences for people, random ids, and figures that depend on threads. */
     private static final Set<String> FREE =
@@ -114,8 +125,10 @@ final class ApplicationRun implements AutoCloseable {
         classes = new ApplicationJar(jar);
         List<String> all = new ArrayList<>(arguments);
         Keyring keys = Keyring.generate(temporary.resolve("key"));
-        all.replaceAll(
-                each -> each.replace("<key file>", keys.file().toString()).replace("<public key>", keys.publicKey()));
+        all.replaceAll(each -> each.replace("<key file>", keys.file().toString())
+                .replace("<public key>", keys.publicKey())
+                .replace("<folder>", temporary.toString())
+                .replace("<no server>", "http://127.0.0.1:" + noServer.getLocalPort()));
         all.addAll(List.of(
                 "--spring.cassandra.contact-points=127.0.0.1:" + noServer.getLocalPort(),
                 "--spring.data.redis.url=redis://127.0.0.1:" + noServer.getLocalPort(),

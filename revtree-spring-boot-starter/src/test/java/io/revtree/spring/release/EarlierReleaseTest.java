@@ -7,12 +7,15 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.revtree.spring.RevtreeProperties;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,17 +34,20 @@ class EarlierReleaseTest {
         }
     }
 
-    /** Returns a line for each property of this build, with its type and its default. */
+    /** Returns a line for each property of both starters of this build, with its type and its default. */
     static List<String> properties() throws IOException {
-        try (InputStream in =
-                RevtreeProperties.class.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
-            String metadata = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            return JsonParser.parseString(metadata).getAsJsonObject().getAsJsonArray("properties").asList().stream()
-                    .map(JsonElement::getAsJsonObject)
-                    .map(property -> property.get("name").getAsString() + ": "
-                            + property.get("type").getAsString() + " = " + property.get("defaultValue"))
-                    .toList();
+        List<String> lines = new ArrayList<>();
+        for (URL file : Collections.list(
+                RevtreeProperties.class.getClassLoader().getResources("META-INF/spring-configuration-metadata.json"))) {
+            try (Reader metadata = new InputStreamReader(file.openStream(), StandardCharsets.UTF_8)) {
+                JsonParser.parseReader(metadata).getAsJsonObject().getAsJsonArray("properties").asList().stream()
+                        .map(JsonElement::getAsJsonObject)
+                        .filter(property -> property.get("name").getAsString().startsWith("revtree."))
+                        .forEach(property -> lines.add(property.get("name").getAsString() + ": "
+                                + property.get("type").getAsString() + " = " + property.get("defaultValue")));
+            }
         }
+        return lines;
     }
 
     @ParameterizedTest

@@ -25,6 +25,7 @@ import io.revtree.folder.FolderStatus;
 import io.revtree.folder.PreparedApply;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
+import io.revtree.reconciler.TargetAbsent;
 import io.revtree.status.Deadline;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.Rollout;
@@ -44,6 +45,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,13 +93,17 @@ final class FleetProgram {
             leaveWaiting(root);
             tell("sound with records", root.verify().isSound());
         }
-        try (ConfigRoot root = ConfigRoot.builder(store)
-                .author("bob")
-                .clock(clock)
-                .commitTimeout(PATIENCE)
-                .load()) {
+        try (ConfigRoot root = configure(ConfigRoot.builder(store)).load()) {
             MigrationProgram.run(root, lines);
+            Function<Schema, ConfigRoot.Builder> builder = schema -> configure(ConfigRoot.builder(store, schema));
+            MigrationProgram.runNamed(root, builder, lines);
+            InheritanceProgram.run(
+                    builder, root.branch("inheriting", "long~256").head().schema(), lines);
         }
+    }
+
+    private ConfigRoot.Builder configure(ConfigRoot.Builder builder) {
+        return builder.author("bob").clock(clock).commitTimeout(PATIENCE);
     }
 
     private ConfigRoot open(Keyring keys) {
@@ -110,10 +116,7 @@ final class FleetProgram {
                 .secret("release.Device.password")
                 .sealWith(keys.publicKey())
                 .build();
-        return ConfigRoot.builder(store, schema)
-                .author("bob")
-                .clock(clock)
-                .commitTimeout(PATIENCE)
+        return configure(ConfigRoot.builder(store, schema))
                 .keyring(keys)
                 .check((commit, out) -> commit.changed("/devices/*").stream()
                         .filter(node ->
@@ -378,6 +381,7 @@ final class FleetProgram {
                 .start(target -> {})) {
             await(() -> waves.isActive() && rollouts.get().halted() != null);
             Rollout halted = rollouts.get().open().get(0);
+            tell("halted", all.halted());
             tell(
                     "wave " + halted.wave(),
                     halted.phase() + ", held " + rollouts.get().held());
@@ -385,6 +389,16 @@ final class FleetProgram {
             await(() -> all.status("staged").hasArrived());
         }
         tell("rolled out", states(root, "staged"));
+        staged.remove("/devices/d6");
+        try (Reconciler gone = builder.identity("address")
+                .excuseAbsent(true)
+                .backoff(HALF_A_DAY, HALF_A_DAY)
+                .start(target -> {
+                    throw new TargetAbsent("switched off");
+                })) {
+            await(() -> gone.isActive() && all.status("staged").absent() == 1);
+            tell("given up", all.giveUp("staged", "/devices/d6"));
+        }
         all.forget("staged");
     }
 
@@ -411,7 +425,7 @@ final class FleetProgram {
         tell("unsent", paths(root.reconcilers().unsent("push", "/devices/d2").changes()));
     }
 
-    private static void await(BooleanSupplier condition) {
+    static void await(BooleanSupplier condition) {
         long began = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - began > PATIENCE.toNanos()) {

@@ -12,6 +12,7 @@ import io.revtree.PreparedMigration;
 import io.revtree.Schema;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The part of {@link SampleProgram} that migrates. It leaves a migrated branch, and one that has the older schema and an edit. */
 final class MigrationProgram {
@@ -28,7 +29,7 @@ final class MigrationProgram {
             tx.setField("/racks/r9", "feed", "A");
         });
 
-        Schema smaller = change(migrated.head().schema(), "Site", site -> site.removeField(site.getFieldCount() - 1));
+        Schema smaller = withoutContact(migrated.head().schema());
         try {
             migrated.migrate(Migration.to(smaller));
         } catch (ConfigException e) {
@@ -56,7 +57,30 @@ final class MigrationProgram {
                 "in history: " + root.at("migrated~2").getField("/", "contact").json());
     }
 
-    private static Schema change(Schema older, String type, Consumer<DescriptorProto.Builder> edit) {
+    /** Leaves the branch {@code named}, which has had two named migrations, and then a value that the second one would map. */
+    static void runNamed(ConfigRoot root, Function<Schema, ConfigRoot.Builder> builder, List<String> lines) {
+        ConfigBranch named = root.branch("named", "first key");
+        Schema smaller = withoutContact(named.head().schema());
+        builder.apply(smaller)
+                .branch("named")
+                .migration(Migration.to(smaller).drop("Site.contact").named("no-contact"))
+                .load()
+                .close();
+        Migration mains = Migration.to(smaller).map("Rack.feed", "A", "mains").named("mains");
+        named.refresh();
+        named.migrate(mains);
+        named.setField("/racks/r9", "feed", "A");
+        lines.add(mains.name() + " again: "
+                + named.prepareMigration(mains, nodes -> {}).submit().kind());
+        lines.add("mapped once: " + named.getField("/racks/r2", "feed").json() + " "
+                + named.getField("/racks/r9", "feed").json());
+    }
+
+    private static Schema withoutContact(Schema older) {
+        return change(older, "Site", site -> site.removeField(site.getFieldCount() - 1));
+    }
+
+    static Schema change(Schema older, String type, Consumer<DescriptorProto.Builder> edit) {
         FileDescriptorSet.Builder files = older.files().toBuilder();
         files.getFileBuilderList().stream()
                 .flatMap(file -> file.getMessageTypeBuilderList().stream())

@@ -5,12 +5,17 @@ import io.revtree.ConfigChange;
 import io.revtree.ConfigEvent;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.Migration;
 import io.revtree.RevisionId;
+import io.revtree.Schema;
+import io.revtree.client.Live;
+import io.revtree.client.RevtreeClient;
 import io.revtree.examples.access.Adapter;
 import io.revtree.spring.ConfigChanged;
 import io.revtree.spring.ConfigRootCustomizer;
 import io.revtree.spring.RevtreeConnectionDetails;
 import io.revtree.spring.RevtreeProperties;
+import io.revtree.spring.release.schema.Office;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -39,12 +44,15 @@ import org.springframework.web.bind.annotation.RestController;
 public class SampleApplication {
 
     private final ConfigRoot root;
+    private final RevtreeClient client;
     private final List<Object> settings;
     private final BlockingQueue<ConfigChange> changes = new LinkedBlockingQueue<>();
     private final BlockingQueue<ConfigEvent> events = new LinkedBlockingQueue<>();
 
-    SampleApplication(ConfigRoot root, RevtreeProperties properties, RevtreeConnectionDetails details) {
+    SampleApplication(
+            ConfigRoot root, RevtreeClient client, RevtreeProperties properties, RevtreeConnectionDetails details) {
         this.root = root;
+        this.client = client;
         RevtreeProperties.Retention retention = properties.retention();
         this.settings = List.of(
                 details.url(),
@@ -55,6 +63,25 @@ public class SampleApplication {
     @Bean
     static ConfigRootCustomizer clock() {
         return builder -> builder.clock(Clock.fixed(Instant.parse("2026-06-01T12:00:00Z"), ZoneOffset.UTC));
+    }
+
+    @Bean
+    static Migration renameVendor() {
+        return Migration.to(Schema.of(Office.getDefaultInstance()))
+                .map("Adapter.vendor", "Acme", "Apex")
+                .named("apex");
+    }
+
+    /** The new tree has recorded the bean's migration as done, so it maps nothing. */
+    @PostMapping("/migrations")
+    List<Adapter> migrate() {
+        root.migrate(renameVendor());
+        return root.list("/adapters", Adapter.class);
+    }
+
+    @GetMapping("/client/watches")
+    List<String> watches() {
+        return client.watches().stream().map(Live::path).toList();
     }
 
     @ConfigChanged("/adapters/*")

@@ -1,5 +1,6 @@
 package io.revtree.spring.release.application;
 
+import io.revtree.ConfigRoot;
 import io.revtree.examples.access.Adapter;
 import io.revtree.reconciler.Target;
 import io.revtree.reconciler.WaveCheck;
@@ -18,6 +19,11 @@ import org.springframework.web.bind.annotation.RestController;
 class WaveController {
 
     private final BlockingQueue<List<String>> checks = new LinkedBlockingQueue<>();
+    private final ConfigRoot root;
+
+    WaveController(ConfigRoot root) {
+        this.root = root;
+    }
 
     @ConfigReconciler("/adapters/*")
     void staged(Target<Adapter> target) {}
@@ -25,6 +31,11 @@ class WaveController {
     @Bean
     WaveCheck healthy() {
         return checks::add;
+    }
+
+    @GetMapping("/waves/options")
+    List<String> options() {
+        return List.of(String.valueOf(root.reconcilers().status("staged").options()));
     }
 
     @GetMapping("/waves/next-check")

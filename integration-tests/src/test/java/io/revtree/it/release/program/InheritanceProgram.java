@@ -1,0 +1,110 @@
+package io.revtree.it.release.program;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FeatureSet;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldOptions;
+import com.google.protobuf.Message;
+import io.revtree.ConfigChange;
+import io.revtree.ConfigRoot;
+import io.revtree.ConfigSnapshot;
+import io.revtree.FieldPath;
+import io.revtree.Schema;
+import io.revtree.reconciler.Reconciler;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+
+/**
+ * The part of {@link SampleProgram} with inherited values. It leaves the branch {@code inheriting}, whose devices have a layer of each kind,
+ * and a reconciler of that name which has not seen the last edit of a layer.
+ */
+final class InheritanceProgram {
+
+    private static final String NAME = "inheriting";
+
+    private InheritanceProgram() {}
+
+    static void run(Function<Schema, ConfigRoot.Builder> builder, Schema plain, List<String> lines) {
+        try (ConfigRoot root = builder.apply(inheriting(plain)).branch(NAME).load()) {
+            root.transactVoid(tx -> {
+                tx.message("add layers and heirs");
+                List.of("base", "gold")
+                        .forEach(name -> tx.add(
+                                "/profiles", Profile.newBuilder().setName(name).build()));
+                tx.add("/devices", device("d1", "gold"));
+                tx.add("/devices", device("d2", "gold"));
+                tx.add("/devices", device("d3", ""));
+                tx.setField("/", "labels.country", "Portugal");
+                tx.setField("/profiles/base", "ntp", "base.example");
+                tx.setField("/profiles/gold", "ntp", "gold.example");
+                tx.setField("/devices/d2", "ntp", "own.example");
+                tx.setField("/devices/d1", "labels.floor", "first");
+            });
+            root.upgradeSchema("switch inheritance on");
+            lines.add("layers: " + root.head().schema().layers());
+            ConfigSnapshot effective = root.head().effective();
+            lines.add("merged: "
+                    + effective.getField("/devices/d1", "labels.country").json() + " "
+                    + effective.getField("/devices/d1", "labels.floor").json());
+            effective
+                    .blame("/devices/d1", FieldPath.parse("ntp"))
+                    .forEach(leaf -> lines.add("from the layer: " + leaf.layer() + ", inexact " + leaf.isInexact()));
+
+            reconcile(root, lines);
+            root.setField("/profiles/gold", "ntp", "next.example");
+            lines.add("heirs: "
+                    + root.diff(NAME + "~1", NAME).effective().changes().stream()
+                            .map(ConfigChange::path)
+                            .toList());
+        }
+    }
+
+    private static Device device(String id, String profile) {
+        return Device.newBuilder().setId(id).setProfile(profile).build();
+    }
+
+    private static void reconcile(ConfigRoot root, List<String> lines) {
+        Set<String> calls = new ConcurrentSkipListSet<>();
+        try (Reconciler push = Reconciler.builder(root, NAME, "/devices/*", Message.class)
+                .branch(NAME)
+                .instance("sample")
+                .collectGarbage(false)
+                .start(target -> calls.add(target.path() + " "
+                        + target.wanted()
+                                .getField(target.wanted().getDescriptorForType().findFieldByName("ntp"))))) {
+            FleetProgram.await(
+                    () -> push.isActive() && root.reconcilers().status(NAME).hasArrived());
+        }
+        calls.forEach(call -> lines.add("inherited: " + call));
+    }
+
+    /** Gives profiles and devices a field {@code ntp}, and devices the labels of the site. The generated classes fit older trees too. */
+    private static Schema inheriting(Schema plain) {
+        FieldDescriptorProto ntp = FieldDescriptorProto.newBuilder()
+                .setName("ntp")
+                .setNumber(20)
+                .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL)
+                .setType(FieldDescriptorProto.Type.TYPE_STRING)
+                .setOptions(FieldOptions.newBuilder()
+                        .setFeatures(FeatureSet.newBuilder().setFieldPresence(FeatureSet.FieldPresence.EXPLICIT)))
+                .build();
+        DescriptorProto site = Site.getDescriptor().toProto();
+        Schema layer = MigrationProgram.change(plain, "Profile", profile -> profile.addField(ntp));
+        return MigrationProgram.change(
+                        layer,
+                        "Device",
+                        device -> device.addField(ntp)
+                                .addNestedType(site.getNestedType(0))
+                                .addField(site.getField(1).toBuilder()
+                                        .setNumber(21)
+                                        .setTypeName(".release.Device.LabelsEntry")))
+                .toBuilder()
+                .rules()
+                .refersTo("release.Device.profile", "/profiles")
+                .inherits("release.Device", "..", "/profiles/base", "profile")
+                .inheritDeep("release.Device", true)
+                .build();
+    }
+}
