@@ -61,7 +61,7 @@
 
   <properties>
     <!-- A release sets both on the command line: CONTRIBUTING.md. -->
-    <revision>0.5.0-SNAPSHOT</revision>
+    <revision>0.6.0-SNAPSHOT</revision>
     <revtree.home/>
 
     <maven.compiler.release>17</maven.compiler.release>

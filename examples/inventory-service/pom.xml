@@ -16,7 +16,7 @@
   <version>1.0</version>
 
   <properties>
-    <revtree.version>0.5.0-SNAPSHOT</revtree.version>
+    <revtree.version>0.6.0-SNAPSHOT</revtree.version>
     <!-- The tests end before the optimizing compiler pays. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
   </properties>
