@@ -27,7 +27,7 @@
     <!-- For additional topologies of an engine: tests that depend on the arrangement of servers. -->
     <suites.short>**/PersistenceTest.java, **/LinearizabilityTest.java</suites.short>
     <!-- For every engine but Redis, which runs all suites: tests of features that each store implements differently. -->
-    <suites.engine>**/TreeWithChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/PruningTest.java, **/ProcessFaultsTest.java, **/KilledHousekeeperTest.java, **/LinearizabilityTest.java, **/WaysToWriteTest.java, **/WriterProcessesTest.java</suites.engine>
+    <suites.engine>**/TreeWithChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/PruningTest.java, **/ProcessFaultsTest.java, **/KilledHousekeeperTest.java, **/LinearizabilityTest.java, **/WaysToWriteTest.java, **/ContentionTest.java, **/WriterProcessesTest.java</suites.engine>
     <!-- For the second client library of Redis: tests that together call every method of a store. -->
     <suites.client>**/TreeWithChildrenTest.java, **/RootWithoutChildrenTest.java, **/EventsTest.java, **/LargeValuesTest.java, **/PersistenceTest.java, **/LinearizabilityTest.java, **/WriterProcessesTest.java</suites.client>
     <!-- The contract of stores over TLS, which runs with the other suites of that topology. -->
@@ -560,7 +560,7 @@
       <properties>
         <suites.own>**/*IT.java</suites.own>
         <suites.skip>${maven.test.skip}</suites.skip>
-        <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/WaysToWriteTest.java, **/EventsTest.java</suites.engine>
+        <suites.engine>**/PersistenceTest.java, **/LinearizabilityTest.java, **/WaysToWriteTest.java, **/ContentionTest.java, **/EventsTest.java</suites.engine>
         <suites.client>NONE</suites.client>
         <suites.short>NONE</suites.short>
         <forkCount>1</forkCount>

@@ -3,6 +3,8 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.diff.Read;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -41,6 +43,27 @@ abstract class AbstractConfigView implements ConfigView {
         return null;
     }
 
+    /** Returns the reads of the transaction that this view belongs to now; null outside of one. */
+    @Nullable
+    ReadSet reads() {
+        return null;
+    }
+
+    /** Tells the transaction, if there is one, of a read. */
+    final void note(String path, Function<String, Read> read) {
+        ReadSet reads = reads();
+        if (reads != null) {
+            reads.add(read.apply(fromRoot(path)));
+        }
+    }
+
+    final void noteContent(String path, int depth) {
+        ReadSet reads = reads();
+        if (reads != null) {
+            reads.add(new Read.Content(fromRoot(path), depth));
+        }
+    }
+
     /** Returns the node to which the paths of this view are relative. */
     ConfigPath place() {
         return ConfigPath.ROOT;
@@ -62,6 +85,7 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public Message get(String path) {
+        noteContent(path, 0);
         return reading(() -> {
             Tree tree = tree();
             ReadHooks hooks = readHooks();
@@ -71,6 +95,7 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public Message get(String path, int depth) {
+        noteContent(path, depth);
         return reading(() -> tree().read(absolute(path), depth, readHooks()));
     }
 
@@ -86,6 +111,7 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public <M extends Message> @Nullable M getIfPresent(String path, Class<M> type) {
+        noteContent(path, 0);
         ConfigPath place = absolute(path);
         return reading(() -> {
             Tree tree = tree();
@@ -111,11 +137,13 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public List<Message> list(String container) {
+        noteContent(container, 0);
         return reading(() -> tree().list(absolute(container), 0, readHooks()));
     }
 
     @Override
     public List<Message> list(String container, int depth) {
+        noteContent(container, depth);
         return reading(() -> tree().list(absolute(container), depth, readHooks()));
     }
 
@@ -131,6 +159,7 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public List<Message> list(String container, PageRequest page) {
+        noteContent(container, 0);
         return reading(() -> tree().list(absolute(container), page, readHooks()));
     }
 
@@ -141,6 +170,7 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public Stream<Message> stream(String container) {
+        noteContent(container, 0);
         return steps(() -> tree().stream(absolute(container), readHooks()));
     }
 
@@ -151,26 +181,31 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public Stream<String> keys(String container) {
+        note(container, Read.Keys::new);
         return steps(() -> tree().keys(absolute(container)));
     }
 
     @Override
     public List<String> keys(String container, PageRequest page) {
+        note(container, Read.Keys::new);
         return reading(() -> tree().keys(absolute(container), page));
     }
 
     @Override
     public long count(String container) {
+        note(container, Read.Keys::new);
         return reading(() -> tree().count(absolute(container)));
     }
 
     @Override
     public boolean exists(String path) {
+        note(path, Read.Presence::new);
         return reading(() -> tree().exists(absolute(path)));
     }
 
     @Override
     public Stream<FoundNode> find(String pattern) {
+        note(pattern, Read.Matches::new);
         Stream<FoundNode> found = steps(() -> tree().find(PathPattern.parse(fromRoot(pattern)), readHooks()));
         int above = place().isRoot() ? 0 : place().toString().length();
         return above == 0 ? found : found.map(node -> new FoundNode(below(node.path(), above), node.message()));

@@ -32,6 +32,7 @@ public final class CommitOptions {
         private @Nullable String author;
         private @Nullable String message;
         private boolean strict;
+        private boolean serializable;
         private @Nullable ChangeId expected;
         private Leniency leniency = Leniency.NONE;
         private @Nullable Deadline deadline;
@@ -51,6 +52,7 @@ public final class CommitOptions {
         copy.author = values.author;
         copy.message = values.message;
         copy.strict = values.strict;
+        copy.serializable = values.serializable;
         copy.expected = values.expected;
         copy.leniency = values.leniency;
         copy.deadline = values.deadline;
@@ -100,6 +102,20 @@ public final class CommitOptions {
      */
     public CommitOptions strict() {
         return with(copy -> copy.strict = true);
+    }
+
+    /**
+     * Returns these options with serializable transactions: the tree ends as if each had run alone at the moment of its commit. Use it if
+     * a write depends on other data that the transaction has read, such as the lowest free number.
+     *
+     * <p>Every read through the transaction counts, also one that finds nothing, and so does every value that an edit overwrites. If others
+     * change any of these meanwhile, {@link ConfigBranch#transact} runs its function again, and a transaction from
+     * {@link ConfigBranch#begin()} has a conflict. {@link ConfigRoot.Builder#serializable} sets this for a whole root.
+     *
+     * @return the changed options
+     */
+    public CommitOptions serializable() {
+        return with(copy -> copy.serializable = true);
     }
 
     /**
@@ -263,6 +279,10 @@ public final class CommitOptions {
         return values.strict;
     }
 
+    boolean isSerializable() {
+        return values.serializable;
+    }
+
     String authorOr(String other) {
         return values.author == null ? other : values.author;
     }
@@ -279,6 +299,7 @@ public final class CommitOptions {
             copy.author = values.author == null ? other.author : values.author;
             copy.message = values.message == null ? other.message : values.message;
             copy.strict |= other.strict;
+            copy.serializable |= other.serializable;
             copy.expected = values.expected == null ? other.expected : values.expected;
             copy.leniency = atLeast(other.leniency);
             copy.keyLimits = keyLimitsAnd(other.keyLimits);

@@ -23,6 +23,7 @@ import io.revtree.internal.history.watch.FeedEvent;
 import io.revtree.internal.history.watch.PatternHistory;
 import io.revtree.internal.proto.evolution.MigrationPlanner;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A named branch of the tree. Reads show the newest state that this process knows, including all its own commits;
- * {@link #refresh} fetches those of others. Each edit is a commit of its own. Use a transaction for read-modify-write:
+ * {@link #refresh} fetches those of others. Each edit is a commit of its own. Use {@link #transact} for read-modify-write:
  * an edit applies to whatever the newest state is by then. Thread-safe.
  *
  * <p>Every edit can throw {@link ContentionException} if other writers won every attempt, and
@@ -78,7 +79,8 @@ public class ConfigBranch extends TreeEditor {
         TreeSettings settings = repository.settings();
         this.writer = new BranchWriter(
                 repository, branch, options.keys(settings), message -> options.info(settings, message));
-        this.transactions = new RetriedTransaction(repository, branch, options);
+        this.transactions =
+                new RetriedTransaction(repository, branch, settings.serializable() ? options.serializable() : options);
     }
 
     /**
@@ -138,7 +140,9 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Begins a transaction on the newest state in the store.
+     * Begins a transaction whose commit merges as Git does: if others make the same change meanwhile, the two count as one. Two increments
+     * of a counter can thus add only 1, so use {@link #transact} or {@link CommitOptions#serializable} for read-modify-write. The
+     * transaction reads the newest state in the store.
      *
      * @return the transaction, which must be committed or closed
      * @throws RejectedChangeException in a before hook of this branch; use {@link #transact} there
@@ -191,10 +195,7 @@ public class ConfigBranch extends TreeEditor {
 
     /** Begins a transaction whose paths are relative to a node. */
     final ConfigTransaction begin(ConfigPath place) {
-        checkOpen();
-        branch.hooks().refuseInBeforeHook();
-        BranchHead base = branch.refreshForWrite();
-        return new ConfigTransaction(repository, branch, ConfigTransaction.Base.of(base), place, options);
+        return transactions.begin(place);
     }
 
     /**
@@ -237,16 +238,17 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
-     * Runs edits in a transaction and commits it, unless the edits ended it themselves. If another commit conflicts,
-     * everything runs again on the newest state, so the edits should have no effects outside the transaction. An
-     * exception from the edits cancels the transaction and is passed on.
+     * Runs edits in a transaction and commits it, unless the edits ended it themselves. No update is lost: if another commit has
+     * meanwhile changed a value that the edits change, even in the same way, they run again on the newest state. They should therefore
+     * have no effects outside the transaction. An exception from the edits cancels the transaction and is passed on.
      *
-     * <p>There are at most 40 tries, and none begins later than the commit timeout of the root
-     * after the first. Then the conflict or contention of the last one is thrown.
+     * <p>Values that the edits only read may have changed by the time of the commit, unless the transaction is
+     * {@linkplain CommitOptions#serializable serializable} or {@linkplain ConfigTransaction#require(String) requires} them. Content that is
+     * required by its hash, and that the newest state does not have, is a conflict without further tries.
      *
-     * <p>Equal changes do not conflict. If a new value depends on one that was read (a counter, say), name that path
-     * with {@link ConfigTransaction#require(String)}. Content that is required by its hash, and that the newest state
-     * does not have, is a conflict without further tries.
+     * <p>After two lost tries, other writers wait while the edits run, so that a busy value or a slow function gets through. There are at
+     * most 40 tries, and none begins later than the commit timeout of the root after the first. Then the conflict or contention of the
+     * last one is thrown.
      *
      * <p>In a before hook of this branch the edits join the commit that the hook was called for, with its author and
      * message; either all of them do or none.
@@ -794,10 +796,10 @@ public class ConfigBranch extends TreeEditor {
 
     /** Calls the function on the state that the commit is made on, so that it need not be tried again. */
     @Override
-    Message compute(ConfigPath path, UnaryOperator<Message> change, boolean strict) {
+    Message compute(ConfigPath path, @Nullable String field, UnaryOperator<Message> change, boolean strict) {
         checkOpen();
         if (branch.hooks().currentWorktree() != null) {
-            return super.compute(path, change, strict);
+            return super.compute(path, field, change, strict);
         }
         return writer.compute(new EditDescription("update", path).message(), path, change, strict);
     }
@@ -815,6 +817,12 @@ public class ConfigBranch extends TreeEditor {
         checkOpen();
         Worktree joined = branch.hooks().currentWorktree();
         return joined == null ? branch.head().tree() : joined.tree();
+    }
+
+    @Override
+    final @Nullable ReadSet reads() {
+        Worktree joined = branch.hooks().currentWorktree();
+        return joined == null ? null : joined.reads();
     }
 
     /** Reads once more from the newest state if the known one was pruned and collected meanwhile. */

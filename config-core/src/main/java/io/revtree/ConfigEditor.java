@@ -68,7 +68,8 @@ public interface ConfigEditor extends ConfigView {
     }
 
     /**
-     * Sets one value at any depth of the own fields of a node, as {@link #edit} does it with {@link Schema#with}.
+     * Sets one value at any depth of the own fields of a node, as {@link Schema#with} does. In a transaction, a change of that
+     * field by others is a conflict. A change of another field merges, unless the transaction has read the node.
      *
      * <pre>{@code
      * root.setField("/listeners/web", "values.image.tag", "v1");

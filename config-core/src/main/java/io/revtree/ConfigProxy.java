@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.check.hooks.Hooks;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import java.util.HashSet;
@@ -252,9 +253,15 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
     }
 
     @Override
-    Message compute(ConfigPath path, UnaryOperator<Message> change, boolean strict) {
+    @Nullable
+    ReadSet reads() {
+        return branch.reads();
+    }
+
+    @Override
+    Message compute(ConfigPath path, @Nullable String field, UnaryOperator<Message> change, boolean strict) {
         checkOpen();
-        return branch.compute(path, change, strict);
+        return branch.compute(path, field, change, strict);
     }
 
     @Override

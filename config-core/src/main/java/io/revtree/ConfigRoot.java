@@ -1110,6 +1110,19 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
         }
 
         /**
+         * Sets whether the transactions of this root are {@linkplain CommitOptions#serializable() serializable}. The default is
+         * {@code false}. A transaction that {@linkplain ConfigBranch#begin(String) begins on an earlier revision} asks for a merge, and
+         * is serializable only by its own options.
+         *
+         * @param serializable whether each transaction acts as if it had run alone at the moment of its commit
+         * @return this builder
+         */
+        public Builder serializable(boolean serializable) {
+            settings.serializable = serializable;
+            return this;
+        }
+
+        /**
          * Sets whether the root {@link ConfigRoot#keepDeadlines() keeps the deadlines} of all commits while it is open. The default is
          * {@code false}: it then keeps only those of its own commits.
          *

@@ -16,14 +16,18 @@ import io.revtree.internal.commit.branch.BranchUpdate;
 import io.revtree.internal.commit.branch.CommitAttempt;
 import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.branch.HookedAttempt;
+import io.revtree.internal.commit.branch.OwnCommits;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.RestoreEdit;
 import io.revtree.internal.commit.write.CarriedUpgrade;
+import io.revtree.internal.commit.write.LostUpdateCheck;
 import io.revtree.internal.commit.write.TransactionConditions;
 import io.revtree.internal.commit.write.TransactionMoves;
 import io.revtree.internal.proto.schema.TreeSchema;
+import io.revtree.internal.tree.diff.Read;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.node.Node;
@@ -38,7 +42,6 @@ import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.internal.tree.walk.UnfitValues;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -57,8 +60,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Commits that others make meanwhile are merged field by field and child by child. If both sides changed the same
  * place differently, nothing is committed and {@link #commit} throws {@link MergeConflictException};
- * {@link ConfigBranch#transact} runs the edits again then. A value that was only read does not conflict, unless
- * {@link #require} names it.
+ * {@link ConfigBranch#transact} runs the edits again then, and also if both sides made the same change. A value that was only
+ * read does not conflict, unless the transaction is {@linkplain CommitOptions#serializable serializable} or {@link #require} names it.
  *
  * <p>Every use after the end throws {@link ClosedTransactionException}. Not thread-safe.
  */
@@ -105,6 +108,12 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
 
     /** Makes the edits anew on a head that they conflict with, or returns null; null if a conflict is final. */
     private @Nullable Function<BranchHead, @Nullable Tree> repetition;
+
+    /** Makes a change that others have made too a conflict; null if the two count as one. */
+    private @Nullable LostUpdateCheck lostUpdates;
+
+    /** The exception of a commit that other writers have overtaken; null without one. */
+    private @Nullable ConfigException loss;
 
     /** The effect of the commit; null without one. */
     private @Nullable CommitOutcome outcome;
@@ -160,7 +169,17 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             CommitOptions options,
             TransactionId id,
             Sealing sealing) {
-        this(repository, branch, base, place, id, sealing, null, options.isStrict());
+        this(
+                repository,
+                branch,
+                base,
+                place,
+                id,
+                sealing,
+                null,
+                new ReadSet(options.isSerializable()),
+                options.isStrict());
+        this.lostUpdates = options.isSerializable() ? new LostUpdateCheck(null) : null;
         this.author = options.authorOr(author);
         this.message = options.message();
         this.expectedChange = options.expected();
@@ -180,6 +199,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             TransactionId id,
             Sealing sealing,
             @Nullable Worktree outer,
+            ReadSet reads,
             boolean strict) {
         super(strict);
         this.repository = repository;
@@ -192,8 +212,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                         branch.hooks(),
                         id,
                         () -> rehearsal != null ? rehearsal : repository.sealer(schemaOn(base().commit()), sealing),
-                        base.tree())
-                : new Worktree(branch.hooks(), id, outer::filter, outer.tree());
+                        base.tree(),
+                        reads)
+                : new Worktree(branch.hooks(), id, outer::filter, outer.tree(), reads);
         this.joined = outer != null;
         this.conditions = new TransactionConditions(repository, worktree, sealing);
         this.moves = new TransactionMoves(repository, branch);
@@ -215,6 +236,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 outer.id(),
                 new Sealing(null),
                 outer,
+                outer.reads(),
                 strict)) {
             Worktree inner = part.worktree;
             R result = branch.hooks().redirected(inner, () -> edits.apply(part));
@@ -287,6 +309,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     public void restore(String path, String revision) {
         ConfigPath at = absolute(path);
         CommitObject from = repository.find(revision);
+        noteReplacement(at);
         repository.reading(from, () -> {
             UnaryOperator<Tree> restore = RestoreEdit.of(
                     repository, at, from, base().commit(), base().tree().context());
@@ -324,6 +347,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                                     id(),
                                     sealing,
                                     null,
+                                    new ReadSet(false),
                                     false)
                             .forPreview()) {
                         copy.rehearsal = through;
@@ -388,6 +412,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     public void move(String path, String newPath) {
         ConfigPath from = absolute(path);
         ConfigPath to = absolute(newPath);
+        noteReplacement(from);
+        noteReplacement(to);
         make(new EditDescription("move " + from + " to", to), tree -> moves.add(tree, from, to, worktree.filter()));
         // Two removals of one node would merge, and so would two equal additions.
         worktree.required().add(edited().spelled(from));
@@ -445,6 +471,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      */
     public RevisionId revision(String path, int depth) {
         ConfigPath at = absolute(path);
+        noteContent(path, depth);
         return reading(() -> new RevisionId(tree().contentId(at, depth)));
     }
 
@@ -464,20 +491,10 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         }
         repository.checkOpen();
         BranchHead head = branch.refresh();
-        Tree newest = treeOf(head);
-        checkSameEra(began, head);
         Tree edited = edited().hash();
-        List<Conflict> conflicts = new ArrayList<>();
-        ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
-            conflicts.addAll(changedConditions(head.tree(), head.commit(), began, edited));
-            return merger(head).of(began.tree(), newest, edited);
-        });
-        conflicts.addAll(merged.conflicts());
+        ThreeWayMerge.Merged merged = merged(head, began, edited);
         Tree next = merged.tree().hash();
-        if (conflicts.isEmpty()) {
-            conflicts.addAll(moves.conflicts(began.tree(), head.tree(), next));
-        }
-        if (conflicts.isEmpty()) {
+        if (merged.conflicts().isEmpty()) {
             try {
                 return HookedAttempt.preview(branch, info(), head, updateTo(next), began.seenUntil(edited));
             } catch (RejectedChangeException veto) {
@@ -487,9 +504,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 // Programs without checks rely on the veto coming from the commit alone.
             }
         }
-        return new ConfigPreview(
-                repository.previewed(schemaOn(head.commit()), newest, next),
-                ThreeWayMerge.inPathOrder(conflicts, edited));
+        return new ConfigPreview(repository.previewed(schemaOn(head.commit()), treeOf(head), next), merged.conflicts());
     }
 
     /**
@@ -503,8 +518,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      *     edit of this transaction
      * @return the conflicts that are left, in path order; this transaction has the values of others there
      * @throws RevisionNotFoundException if there is no such revision, or it is not between the two commits
-     * @throws MergeConflictException if others changed a place that {@link #require} names; this transaction is then as
-     *     it was
+     * @throws MergeConflictException if others changed a place that {@link #require} names, or that a serializable transaction
+     *     depends on; this transaction is then as it was
      */
     public List<Conflict> rebase(String revision, Function<Conflict, MergeChoice> decide) {
         Base began = base();
@@ -521,6 +536,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         Tree edited = edited().hash();
         ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
             List<Conflict> changed = changedConditions(next, commit, began, edited);
+            changed.addAll(outdatedReads(next, commit, began, edited));
             if (!changed.isEmpty()) {
                 throw new MergeConflictException(ThreeWayMerge.inPathOrder(changed, edited));
             }
@@ -541,8 +557,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
      * refuses it and leaves the transaction open.
      *
      * @return the new commit, or the head if nothing changes
-     * @throws MergeConflictException if others changed the same place differently, or a place that {@link #require}
-     *     names
+     * @throws MergeConflictException if others changed the same place differently, a place that {@link #require}
+     *     names, or one that a serializable transaction depends on
      * @throws RuleViolationException if checks report violations
      * @throws UnexpectedChangeException if another change was {@link #expect expected}
      * @throws ContentionException if other writers won every attempt; nothing was committed
@@ -574,18 +590,30 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         // wasted.
         boolean isQuick = edited.isLight() && branch.hooks().isIdle();
         Tree made = isQuick ? edited : edited.hash();
+        if (lostUpdates != null) {
+            lostUpdates.warnOfOwnCommits(branch.name());
+        }
         CommitAttempt attempt = new CommitAttempt() {
+            /** Once the edits have run again, their first run must not land: the caller has seen the later one. */
+            private List<Conflict> conflicts = List.of();
+
             @Override
             public BranchUpdate onto(BranchHead head) {
-                try {
-                    return updateTo(repository.reading(began.commit(), () -> merged(head, began, made)));
-                } catch (MergeConflictException conflict) {
-                    Tree repeated = isQuick && repetition != null ? repetition.apply(head) : null;
-                    if (repeated == null) {
-                        throw conflict;
+                if (conflicts.isEmpty()) {
+                    ThreeWayMerge.Merged merged = merged(head, began, made);
+                    if (merged.conflicts().isEmpty()) {
+                        return updateTo(merged.tree());
                     }
-                    return new BranchUpdate.Change(repeated);
+                    if (!isQuick || repetition == null) {
+                        return updateTo(merged.orThrow());
+                    }
+                    conflicts = merged.conflicts();
                 }
+                Tree repeated = Objects.requireNonNull(repetition).apply(head);
+                if (repeated == null) {
+                    throw new MergeConflictException(conflicts);
+                }
+                return new BranchUpdate.Change(repeated);
             }
 
             @Override
@@ -593,7 +621,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 return began.commit();
             }
         };
-        Draft landed = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.hash()));
+        Draft landed;
+        try {
+            landed = HookedAttempt.commit(branch, info(), attempt, () -> began.seenUntil(made.hash()));
+        } catch (ContentionException | MergeConflictException e) {
+            loss = e;
+            throw e;
+        }
         outcome = landed.outcome()
                 .withReceipt(new ConfigDiff.Sides(
                         landed.base().tree(),
@@ -640,6 +674,12 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 deadline,
                 guard,
                 previewed);
+    }
+
+    /** Makes this the transaction of a function, which can run again instead of losing an update. */
+    ConfigTransaction ofFunction(OwnCommits own) {
+        lostUpdates = new LostUpdateCheck(own);
+        return this;
     }
 
     /** Makes this a transaction that cannot be committed. */
@@ -692,20 +732,47 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 schemaOn(head.commit()), sealing.keys(), branch.head().commit());
     }
 
-    private Tree merged(BranchHead head, Base began, Tree made) {
+    /** Merges the edits into a head. The result has all reasons against the commit as conflicts, and is hashed if there is none. */
+    private ThreeWayMerge.Merged merged(BranchHead head, Base began, Tree made) {
         checkSameEra(began, head);
-        List<Conflict> changedConditions = changedConditions(head.tree(), head.commit(), began, made);
-        ThreeWayMerge.Merged merged = merger(head).of(began.tree(), treeOf(head), made);
-        if (changedConditions.isEmpty()) {
-            Tree next = merged.orThrow().hash();
-            changedConditions.addAll(moves.conflicts(began.tree(), head.tree(), next));
-            if (changedConditions.isEmpty()) {
-                return next;
+        return repository.reading(began.commit(), () -> {
+            SecretMerge merger = merger(head);
+            Tree now = treeOf(head);
+            Tree others = lostUpdates == null ? now : lostUpdates.ofOthers(now, merger);
+            List<Conflict> conflicts = changedConditions(head.tree(), head.commit(), began, made);
+            ThreeWayMerge.Merged merged = merger.of(began.tree(), now, made);
+            conflicts.addAll(merged.conflicts());
+            if (conflicts.isEmpty()) {
+                conflicts.addAll(outdatedReads(others, head.commit(), began, made));
             }
-        }
-        List<Conflict> conflicts = new ArrayList<>(changedConditions);
-        conflicts.addAll(merged.conflicts());
-        throw new MergeConflictException(ThreeWayMerge.inPathOrder(conflicts, made));
+            if (conflicts.isEmpty() && lostUpdates != null) {
+                ConfigPath equal = LostUpdateCheck.equalChange(
+                        began.tree(),
+                        others,
+                        made,
+                        others == now ? merged : merger.of(began.tree(), others, made),
+                        merger);
+                if (equal != null) {
+                    conflicts.add(new Conflict(equal.toString(), "", null, null, null));
+                }
+            }
+            Tree next = conflicts.isEmpty() ? merged.tree().hash() : merged.tree();
+            if (conflicts.isEmpty()) {
+                conflicts.addAll(moves.conflicts(began.tree(), head.tree(), next));
+            }
+            return new ThreeWayMerge.Merged(
+                    next,
+                    conflicts.isEmpty() ? conflicts : ThreeWayMerge.inPathOrder(conflicts, made),
+                    merged.overlaps());
+        });
+    }
+
+    private List<Conflict> outdatedReads(Tree others, CommitObject newest, Base began, Tree made) {
+        return conditions.outdatedReads(
+                Projection.of(began.tree(), visible()),
+                newest,
+                Projection.of(others, visible()),
+                Projection.of(made, visible()));
     }
 
     private List<Conflict> changedConditions(Tree now, CommitObject newest, Base began, Tree made) {
@@ -717,9 +784,9 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 Projection.of(made, visible()));
     }
 
-    /** Returns whether this began on a state without content that it requires, so that its edits do not count. */
-    boolean lacksContent() {
-        return lacksContent;
+    /** Returns whether the commit of this transaction has failed with an exception that a try on a newer state may avoid. */
+    boolean hasLost(ConfigException fault) {
+        return fault == loss && !lacksContent;
     }
 
     /**
@@ -796,11 +863,20 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         return guard == null || branch.hooks().currentWorktree() == worktree ? NodeSet.ALL : guard.visible();
     }
 
-    /** Makes a concurrent change of the node's own fields a conflict, since the function has read them. */
     @Override
-    Message compute(ConfigPath path, UnaryOperator<Message> change, boolean strict) {
-        Message changed = super.compute(path, change, strict);
-        worktree.decided().add(edited().spelled(path));
+    ReadSet reads() {
+        return worktree.reads();
+    }
+
+    /** Makes a concurrent change of the fields that the function has read a conflict. */
+    @Override
+    Message compute(ConfigPath path, @Nullable String field, UnaryOperator<Message> change, boolean strict) {
+        Message changed = super.compute(path, field, change, strict);
+        if (field == null) {
+            worktree.decided().add(edited().spelled(path));
+        } else {
+            reads().claim(new Read.Field(path.toString(), field));
+        }
         return changed;
     }
 

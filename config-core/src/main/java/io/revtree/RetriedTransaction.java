@@ -3,6 +3,8 @@ package io.revtree;
 import io.revtree.internal.check.hooks.Worktree;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.branch.OwnCommits;
+import io.revtree.internal.commit.branch.TransactionTurn;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
@@ -10,11 +12,16 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Runs edits in a transaction, and again on the newest state, with backoff, while others conflict. Thread-safe. */
+/**
+ * Runs edits in a transaction, and again on the newest state while others conflict: first in a race with them, and then in a
+ * {@link TransactionTurn}. Thread-safe.
+ */
 final class RetriedTransaction {
 
     private static final int TRIES_MAX = 40;
+    private static final int RACES_BEFORE_TURN = 2;
 
     private final Repository repository;
     private final Branch branch;
@@ -51,7 +58,7 @@ final class RetriedTransaction {
         return new PreparedCommit() {
             @Override
             public ConfigPreview preview() {
-                try (ConfigTransaction transaction = begin(newest()).forPreview()) {
+                try (ConfigTransaction transaction = begin(ConfigPath.ROOT).forPreview()) {
                     edits.accept(transaction);
                     return transaction.ended() ? prepare(nothing -> {}).preview() : transaction.preview();
                 }
@@ -69,45 +76,89 @@ final class RetriedTransaction {
         };
     }
 
+    /** Begins a transaction on the newest state in the store, with paths that are relative to a node. */
+    ConfigTransaction begin(ConfigPath place) {
+        return begin(newest(), place);
+    }
+
     private <R> R retry(Supplier<BranchHead> first, Function<ConfigTransaction, R> edits) {
         long began = SystemCalls.nanoTime();
         long limit = repository.settings().commitTimeout().toNanos();
-        Retries retries = new Retries(TRIES_MAX);
-        RuntimeException lost = null;
-        while ((lost == null || SystemCalls.nanoTime() - began < limit) && retries.next()) {
-            if (lost != null) {
-                branch.follow(); // the head known before the pause is outdated
-            }
-            BranchHead base = lost == null ? first.get() : branch.head();
-            ConfigTransaction transaction = begin(base);
-            try (transaction) {
-                R result = edits.apply(transaction);
-                if (transaction.ended()) {
-                    return result;
+        Try<R> last = null;
+        int races = 0;
+        long functionNanos = 0;
+        for (int tries = 0; tries < TRIES_MAX && (last == null || SystemCalls.nanoTime() - began < limit); tries++) {
+            try (TransactionTurn turn =
+                    last == null || races < RACES_BEFORE_TURN ? null : branch.awaitTurn(last.id, functionNanos)) {
+                if (last != null && turn == null) {
+                    Retries.pause(tries);
+                    branch.follow(); // the head known before the pause is outdated
                 }
-                try {
+                last = new Try<>(last == null ? first.get() : branch.head(), edits);
+                if (last.lost == null) {
+                    return last.result;
+                }
+                // A function may wait for another writer, and so outlast any turn. Only races show how long it takes.
+                if (turn == null) {
+                    races++;
+                    functionNanos = Math.max(functionNanos, last.functionNanos);
+                } else if (turn.isOver()) {
+                    races = 0;
+                }
+            }
+        }
+        throw Objects.requireNonNull(Objects.requireNonNull(last).lost);
+    }
+
+    /** One run of the function, with its commit. */
+    private final class Try<R> {
+
+        final TransactionId id;
+
+        @SuppressWarnings("NullAway.Init") // set unless the try is lost
+        R result;
+
+        /** The reason for another try; null if there is a result. */
+        @Nullable
+        ConfigException lost;
+
+        long functionNanos;
+
+        Try(BranchHead base, Function<ConfigTransaction, R> edits) {
+            ConfigTransaction transaction = begin(base, ConfigPath.ROOT);
+            id = transaction.id();
+            try (transaction) {
+                call(edits, transaction);
+                if (!transaction.ended()) {
                     transaction.commit();
-                    return result;
-                } catch (ContentionException | MergeConflictException e) {
-                    if (transaction.lacksContent()) {
-                        throw e;
-                    }
-                    lost = e;
                 }
             } catch (PrunedRevisionException e) {
                 if (newest() == base) {
                     throw e; // another revision than the base was pruned
                 }
                 lost = e;
+            } catch (ConfigException e) {
+                if (!transaction.hasLost(e)) {
+                    throw e;
+                }
+                lost = e;
             }
         }
-        throw Objects.requireNonNull(lost);
+
+        private void call(Function<ConfigTransaction, R> edits, ConfigTransaction transaction) {
+            long began = SystemCalls.nanoTime();
+            try (OwnCommits own = OwnCommits.record(branch)) {
+                result = edits.apply(transaction.ofFunction(own));
+            } finally {
+                functionNanos = SystemCalls.nanoTime() - began;
+            }
+        }
     }
 
-    private ConfigTransaction begin(BranchHead base) {
+    private ConfigTransaction begin(BranchHead base, ConfigPath place) {
         repository.checkOpen();
         branch.hooks().refuseInBeforeHook();
-        return new ConfigTransaction(repository, branch, ConfigTransaction.Base.of(base), ConfigPath.ROOT, options);
+        return new ConfigTransaction(repository, branch, ConfigTransaction.Base.of(base), place, options);
     }
 
     private BranchHead newest() {

@@ -6,6 +6,8 @@ import io.revtree.internal.proto.schema.OutdatedTypes;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTrace;
 import io.revtree.internal.proto.value.ValueTypes;
+import io.revtree.internal.tree.diff.Read;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.PartialEdit;
@@ -40,17 +42,33 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     /**
      * Replaces the own fields of a node by what a function makes of the stored ones.
      *
+     * @param field the only field that the function uses; null if it may use all
      * @return the new fields
      */
-    Message compute(ConfigPath path, UnaryOperator<Message> change, boolean strictly) {
+    Message compute(ConfigPath path, @Nullable String field, UnaryOperator<Message> change, boolean strictly) {
+        noteEdit(field == null ? new Read.Content(path.toString(), 0) : new Read.Field(path.toString(), field));
         Message changed = change.apply(tree().read(path, 0));
         make(new EditDescription("update", path), tree -> tree.update(path, changed, strictly));
         return changed;
     }
 
+    /** Tells the transaction, if there is one, which part of the tree decides the effect of an edit. */
+    final void noteEdit(Read read) {
+        ReadSet reads = reads();
+        if (reads != null) {
+            reads.addForEdit(read);
+        }
+    }
+
+    /** Tells the transaction of an edit that inserts a node, or replaces it with everything below it. */
+    final void noteReplacement(ConfigPath path) {
+        noteEdit(new Read.Content(path.toString(), -1));
+        noteEdit(new Read.Presence(path.above().toString()));
+    }
+
     @Override
     public <M extends Message> M edit(String path, Class<M> type, UnaryOperator<M> change) {
-        Message changed = compute(absolute(path), own -> change.apply(cast(path, own, type)), strict);
+        Message changed = compute(absolute(path), null, own -> change.apply(cast(path, own, type)), strict);
         return type.cast(changed);
     }
 
@@ -70,30 +88,39 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
             }
             return old.replacedBy(value);
         };
-        Message unused = compute(at, change, strict);
+        Message unused = compute(at, field, change, strict);
     }
 
     @Override
     public void update(String path, Message message) {
         ConfigPath place = absolute(path);
+        noteEdit(new Read.Content(place.toString(), 0));
         make(new EditDescription("update", place), tree -> tree.update(place, message, strict));
     }
 
     @Override
     public void update(String path, Message message, FieldMask mask) {
         ConfigPath place = absolute(path);
+        mask.getPathsList().forEach(field -> noteEdit(new Read.Field(place.toString(), field)));
         make(new EditDescription("update", place), tree -> tree.update(place, message, mask, strict));
     }
 
     @Override
     public void add(String container, Message message) {
         ConfigPath place = absolute(container);
-        make(new EditDescription("add to", place), tree -> tree.add(place, message));
+        noteEdit(new Read.Presence(place.toString())); // the merge notices if others add the same key
+        try {
+            make(new EditDescription("add to", place), tree -> tree.add(place, message));
+        } catch (DuplicateKeyException e) {
+            noteEdit(new Read.Keys(place.toString()));
+            throw e;
+        }
     }
 
     @Override
     public void put(String path, Message message) {
         ConfigPath place = absolute(path);
+        noteReplacement(place);
         make(
                 new EditDescription("put", place),
                 PartialEdit.of(visible(), place, tree -> tree.put(place, message, strict)));
@@ -102,6 +129,7 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     @Override
     public void remove(String path) {
         ConfigPath place = absolute(path);
+        noteEdit(new Read.Content(place.toString(), -1));
         make(new EditDescription("remove", place), PartialEdit.of(visible(), place, tree -> tree.remove(place)));
     }
 
@@ -142,8 +170,14 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
         }
 
         @Override
-        Message compute(ConfigPath path, UnaryOperator<Message> change, boolean strictly) {
-            return editor.compute(path, change, strictly);
+        @Nullable
+        ReadSet reads() {
+            return editor.reads();
+        }
+
+        @Override
+        Message compute(ConfigPath path, @Nullable String field, UnaryOperator<Message> change, boolean strictly) {
+            return editor.compute(path, field, change, strictly);
         }
 
         @Override

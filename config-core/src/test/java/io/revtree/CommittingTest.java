@@ -313,42 +313,32 @@ class CommittingTest {
     }
 
     @Test
-    @Tag("ci")
-    void transactGivesUpAfterALimitedNumberOfConflicts() {
+    void transactGivesUpAfterFortyConflicts() {
         int[] tries = {0};
         assertThatThrownBy(() -> root.transactVoid(tx -> {
                     tries[0]++;
                     tx.update("/adapters/1", Sample.adapter("1", "ours"));
-                    other.refresh();
-                    other.update("/adapters/1", Sample.adapter("1", "theirs " + tries[0]));
+                    root.update("/adapters/1", Sample.adapter("1", "theirs " + tries[0]));
                 }))
                 .isInstanceOf(MergeConflictException.class);
-        assertThat(tries[0]).isBetween(2, 100);
-        assertThat(root.refresh().get("/adapters/1", Adapter.class).getVersion())
-                .isEqualTo("theirs " + tries[0]);
-        assertThat(root.log()).hasSize(tries[0] + 1);
+        assertThat(tries[0]).isEqualTo(40);
+        assertThat(Sample.version(root, "1")).isEqualTo("theirs 40");
+        assertThat(root.log()).hasSize(41);
     }
 
     @Test
-    void transactPausesForARandomAndLimitedTimeBetweenTries() throws Exception {
-        long seed = Long.getLong("revtree.seed", 1);
+    void transactPausesForARandomTimeBeforeItRacesAgain() throws Exception {
         int[] tries = {0};
         List<Long> pauses = RecordingThread.pauses(
-                new Random(seed)::nextLong,
-                () -> assertThatThrownBy(() -> root.transactVoid(tx -> {
-                            tries[0]++;
-                            tx.update("/adapters/1", Sample.adapter("1", "ours"));
-                            root.update("/adapters/1", Sample.adapter("1", "theirs " + tries[0]));
-                        }))
-                        .isInstanceOf(MergeConflictException.class));
-        assertThat(tries[0]).isEqualTo(40);
-        assertThat(pauses).as("seed %d", seed).hasSize(39).doesNotHaveDuplicates();
-        long longest = TimeUnit.MICROSECONDS.toNanos(200);
-        for (int made = 1; made <= pauses.size(); made++) {
-            assertThat(pauses.get(made - 1))
-                    .as("pause %d, seed %d", made, seed)
-                    .isBetween(1L, longest << Math.min(made, 8));
-        }
+                () -> 4711,
+                () -> root.transactVoid(tx -> {
+                    tx.update("/adapters/1", Sample.adapter("1", "ours"));
+                    if (++tries[0] == 1) {
+                        root.update("/adapters/1", Sample.adapter("1", "theirs"));
+                    }
+                }));
+        assertThat(tries[0]).isEqualTo(2);
+        assertThat(pauses).containsExactly(4711L);
     }
 
     @Test

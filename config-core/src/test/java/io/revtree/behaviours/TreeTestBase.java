@@ -74,6 +74,10 @@ abstract class TreeTestBase {
         return root;
     }
 
+    TestStore place() {
+        return place;
+    }
+
     /** Opens the store as another process does. */
     KvStore openAgain() {
         return place.open();

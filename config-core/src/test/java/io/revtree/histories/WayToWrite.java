@@ -56,7 +56,7 @@ record WayToWrite(
     /** The state after a call, and the exception that it throws, if any. */
     record Expected(Map<String, String> state, @Nullable Class<?> refusal) {}
 
-    /** @param readsFirst true if two concurrent transactions could both make the edit, unless they require its node */
+    /** @param readsFirst true if two concurrent transactions from {@code begin} could both make the edit, unless they require its node */
     private record EditKind(
             String name,
             BiConsumer<Use, ConfigEditor> call,
@@ -75,10 +75,7 @@ record WayToWrite(
                         }
                     },
                     edit.model));
-            ways.addAll(inTransactions(
-                    edit.name,
-                    (use, tx) -> edit.call.accept(use, edit.readsFirst && !use.isAlone ? tx.require(use.path()) : tx),
-                    edit.model));
+            ways.addAll(inTransactions(edit.name, edit.call::accept, edit.readsFirst, edit.model));
         }
         ways.add(way(
                 "update by a proxy of the node",
@@ -94,9 +91,10 @@ record WayToWrite(
                     tx.put(use.path(), use.adapter());
                     tx.setField("/", "version", use.id);
                 },
+                false,
                 WayToWrite::put));
         ways.add(way("restore", use -> use.root.restore(use.path(), use.value), WayToWrite::put));
-        ways.addAll(inTransactions("restore", (use, tx) -> tx.restore(use.path(), use.value), WayToWrite::put));
+        ways.addAll(inTransactions("restore", (use, tx) -> tx.restore(use.path(), use.value), false, WayToWrite::put));
         ways.add(way("move", use -> use.root.move(use.path(), use.otherPath()), WayToWrite::moved));
         ways.add(way("merge", use -> use.root.merge(branch(use, use.otherValue, use.value)), WayToWrite::merged));
         ways.add(way(
@@ -138,10 +136,11 @@ record WayToWrite(
     private static List<WayToWrite> inTransactions(
             String name,
             BiConsumer<Use, ConfigTransaction> edit,
+            boolean readsFirst,
             BiFunction<Use, Map<String, String>, Expected> model) {
         BiConsumer<Use, ConfigTransaction> commit = (use, tx) -> {
             try (tx) {
-                edit.accept(use, tx);
+                edit.accept(use, readsFirst && !use.isAlone ? tx.require(use.path()) : tx);
                 tx.commit();
             }
         };

@@ -3,8 +3,13 @@ package io.revtree.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ChangeKind;
+import io.revtree.Commit;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigBranch;
+import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.ConfigTransaction;
 import io.revtree.DuplicateKeyException;
 import io.revtree.MergeConflictException;
 import io.revtree.NodeNotFoundException;
@@ -16,18 +21,23 @@ import io.revtree.histories.WayToWrite.Use;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
+import io.revtree.store.KvStores;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +50,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Histories of every {@link WayToWrite}, from several roots, agree with a sequential model in real-time order. There are only three values,
- * so a write often repeats the value that its root saw last. The writers never refresh; a further root reads.
+ * so a write often repeats the value that its root saw last. The writers never refresh; a further root reads. Histories
+ * of {@link RandomFunction}s agree with a serial replay in the order of their commits.
  */
 @ParameterizedClass(name = "on {0}")
 @MethodSource("io.revtree.behaviours.TestStore#engines")
@@ -127,17 +138,84 @@ class WaysToWriteTest {
             });
         }
         List<Operation<Map<String, String>>> history = new ArrayList<>();
-        ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
+        inThreads(callers).forEach(history::addAll);
+        assertThat(Linearization.exists(initial, history))
+                .as("seed %s: %s", SEED, history)
+                .isTrue();
+    }
+
+    @Test
+    void aSerialReplayOfRandomFunctionsGivesTheTreeOfEachCommit() throws Exception {
+        ConfigSnapshot initial = reader.refresh();
+        Map<String, RandomFunction> landed = new ConcurrentHashMap<>();
+        List<Callable<Boolean>> callers = new ArrayList<>();
+        for (int i = 0; i < 2 * WRITERS; i++) {
+            Random random = new Random(SEED * 1_000 + i);
+            callers.add(() -> {
+                for (int left = Rounds.of(engine.startsWith("memory") ? 1_600 : 160); left > 0; left--) {
+                    callFunction(random, random.nextInt(WRITERS), true, landed);
+                }
+                return true;
+            });
+        }
+        inThreads(callers);
+
+        List<Commit> commits = new ArrayList<>(reader.refresh()
+                .log()
+                .takeWhile(commit -> !commit.equals(initial.commit()))
+                .toList());
+        Collections.reverse(commits);
+        assertThat(commits).extracting(Commit::message).containsExactlyInAnyOrderElementsOf(landed.keySet());
+        try (KvStore memory = KvStores.open("memory:");
+                ConfigRoot serial = ConfigRoot.create(memory, initial.getDeep("/"))) {
+            for (Commit commit : commits) {
+                serial.transactVoid(Objects.requireNonNull(landed.get(commit.message()))::run);
+                assertThat(reader.at(commit.id().toString()).revision("/", -1))
+                        .as("seed %s: the tree after %s", SEED, commit.message())
+                        .isEqualTo(serial.head().revision("/", -1));
+            }
+        }
+    }
+
+    /** @param mayBeOvertaken true if another root may commit during the first run, so that no store is too quick for a race */
+    private void callFunction(Random random, int writer, boolean mayBeOvertaken, Map<String, RandomFunction> landed) {
+        RandomFunction function = new RandomFunction(random.nextLong(), random.nextInt(4) > 0);
+        CommitOptions options = CommitOptions.standard().message(function.toString());
+        ConfigBranch branch = writers.get(writer).with(function.needsSerializable() ? options.serializable() : options);
+        AtomicBoolean isOvertaken = new AtomicBoolean(mayBeOvertaken && random.nextBoolean());
+        Consumer<ConfigTransaction> edits = tx -> {
+            function.run(tx);
+            if (isOvertaken.getAndSet(false)) {
+                callFunction(random, (writer + 1) % WRITERS, false, landed);
+            }
+        };
+        switch (random.nextInt(function.needsSerializable() ? 3 : 2)) {
+            case 0 -> branch.transactVoid(edits);
+            case 1 -> branch.prepare(edits).submit();
+            default -> {
+                try (ConfigProxy proxy = branch.proxy("/");
+                        ConfigTransaction tx = proxy.begin()) {
+                    edits.accept(tx);
+                    tx.commit();
+                } catch (MergeConflictException e) {
+                    return;
+                }
+            }
+        }
+        landed.put(function.toString(), function);
+    }
+
+    private static <T> List<T> inThreads(List<Callable<T>> callers) throws Exception {
+        List<T> results = new ArrayList<>();
+        ExecutorService threads = Executors.newFixedThreadPool(callers.size());
         try {
-            for (Future<List<Operation<Map<String, String>>>> each : threads.invokeAll(callers)) {
-                history.addAll(each.get());
+            for (Future<T> each : threads.invokeAll(callers)) {
+                results.add(each.get());
             }
         } finally {
             threads.shutdownNow();
         }
-        assertThat(Linearization.exists(initial, history))
-                .as("seed %s: %s", SEED, history)
-                .isTrue();
+        return results;
     }
 
     private Operation<Map<String, String>> write(WayToWrite way, Use use) {

@@ -90,8 +90,10 @@ public final class RevtreeAutoConfiguration {
         }
         Message initial = GeneratedMessages.defaultInstance(type);
         Schema schema = schema(initial, properties.publicKey(), keyring.getIfAvailable());
-        ConfigRoot.Builder builder =
-                ConfigRoot.builder(store, schema).follow(properties.follow()).formatVersion(properties.formatVersion());
+        ConfigRoot.Builder builder = ConfigRoot.builder(store, schema)
+                .follow(properties.follow())
+                .serializable(properties.serializable())
+                .formatVersion(properties.formatVersion());
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
         if (author != null) {

@@ -21,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
  * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
  * @param keepDeadlines whether the application also takes back the unconfirmed commits of other processes and of its own earlier runs
+ * @param serializable whether each transaction acts as if it had run alone at the moment of its commit
  */
 @ConfigurationProperties("revtree")
 public record RevtreeProperties(
@@ -33,11 +34,51 @@ public record RevtreeProperties(
         @Nullable String keyFile,
         @Nullable String publicKey,
         @DefaultValue Map<String, ReconcilerProperties> reconcilers,
-        @DefaultValue("false") boolean keepDeadlines) {
+        @DefaultValue("false") boolean keepDeadlines,
+        @DefaultValue("false") boolean serializable) {
 
     /** Creates the properties. */
     @ConstructorBinding
     public RevtreeProperties {}
+
+    /**
+     * Creates the properties without serializable transactions.
+     *
+     * @param url URL of the store
+     * @param rootType generated class of the tree's root message
+     * @param author author of commits that name no other
+     * @param follow whether reads show the commits of other processes without a refresh
+     * @param retention which old commits are kept
+     * @param formatVersion format version of the tree if the application creates it
+     * @param keyFile file with the private keys that reveal secrets
+     * @param publicKey public key that seals the secrets if the application creates the tree
+     * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
+     * @param keepDeadlines whether the application also takes back the unconfirmed commits of other processes
+     */
+    public RevtreeProperties(
+            @Nullable String url,
+            @Nullable Class<? extends Message> rootType,
+            @Nullable String author,
+            boolean follow,
+            Retention retention,
+            int formatVersion,
+            @Nullable String keyFile,
+            @Nullable String publicKey,
+            Map<String, ReconcilerProperties> reconcilers,
+            boolean keepDeadlines) {
+        this(
+                url,
+                rootType,
+                author,
+                follow,
+                retention,
+                formatVersion,
+                keyFile,
+                publicKey,
+                reconcilers,
+                keepDeadlines,
+                false);
+    }
 
     /**
      * Creates the properties with the default format version, and without keys, settings of reconcilers or keeping of deadlines.

@@ -26,6 +26,7 @@ class ConfigurationMetadataTest {
                             "revtree.retention.age",
                             "revtree.format-version",
                             "revtree.keep-deadlines",
+                            "revtree.serializable",
                             "revtree.key-file",
                             "revtree.reconcilers",
                             "revtree.public-key");

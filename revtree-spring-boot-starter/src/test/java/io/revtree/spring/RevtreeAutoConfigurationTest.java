@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.revtree.Commit;
 import io.revtree.ConfigObserver;
 import io.revtree.ConfigRoot;
+import io.revtree.ConfigTransaction;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Pruned;
 import io.revtree.examples.access.Adapter;
@@ -56,6 +57,24 @@ class RevtreeAutoConfigurationTest {
                 .withPropertyValues("revtree.format-version=1")
                 .run(context -> assertThat(ConfigRoot.formatVersion(context.getBean(KvStore.class)))
                         .isEqualTo(1));
+    }
+
+    @Test
+    void aPropertyMakesAllTransactionsSerializable() {
+        application.run(context -> assertThat(conflictsOfAnOutdatedRead(context.getBean(ConfigRoot.class)))
+                .isZero());
+        application
+                .withPropertyValues("revtree.serializable=true")
+                .run(context -> assertThat(conflictsOfAnOutdatedRead(context.getBean(ConfigRoot.class)))
+                        .isOne());
+    }
+
+    private static int conflictsOfAnOutdatedRead(ConfigRoot root) {
+        try (ConfigTransaction transaction = root.begin()) {
+            long count = transaction.count("/adapters");
+            root.add("/adapters", adapter("after-" + count));
+            return transaction.preview().conflicts().size();
+        }
     }
 
     @Test

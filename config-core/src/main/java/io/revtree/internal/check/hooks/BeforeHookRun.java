@@ -1,6 +1,7 @@
 package io.revtree.internal.check.hooks;
 
 import io.revtree.TransactionId;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.path.Tree;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public final class BeforeHookRun {
         if (seen != null && seen.isAll(head, hashed)) {
             return made;
         }
-        Worktree worktree = new Worktree(hooks, id, () -> filter, hashed);
+        Worktree worktree = new Worktree(hooks, id, () -> filter, hashed, new ReadSet(false));
         hooks.show(worktree, head, hashed, seen);
         Tree result = worktree.tree();
         boolean isUnedited = result == hashed && worktree.required().isEmpty();

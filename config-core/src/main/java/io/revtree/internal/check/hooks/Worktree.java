@@ -3,6 +3,7 @@ package io.revtree.internal.check.hooks;
 import io.revtree.ClosedTransactionException;
 import io.revtree.ConfigPath;
 import io.revtree.TransactionId;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.collection.EditOwner;
@@ -22,6 +23,7 @@ public final class Worktree {
     private final Hooks hooks;
     private final TransactionId id;
     private final Supplier<@Nullable FieldFilter> filter;
+    private final ReadSet reads;
     private final Set<ConfigPath> required = new LinkedHashSet<>();
     private final Set<ConfigPath> decided = new LinkedHashSet<>();
     private @Nullable Tree tree;
@@ -35,8 +37,10 @@ public final class Worktree {
      * Creates a worktree that starts with {@code tree}.
      *
      * @param filter supplies the filter for an edit; null for none
+     * @param reads receives the reads of the transaction, also those of its hooks
      */
-    public Worktree(Hooks hooks, TransactionId id, Supplier<@Nullable FieldFilter> filter, Tree tree) {
+    public Worktree(Hooks hooks, TransactionId id, Supplier<@Nullable FieldFilter> filter, Tree tree, ReadSet reads) {
+        this.reads = reads;
         this.filter = filter;
         this.hooks = hooks;
         this.id = id;
@@ -72,6 +76,11 @@ public final class Worktree {
             throw new ClosedTransactionException("transaction " + id + " has ended; begin a new one");
         }
         return now;
+    }
+
+    /** Returns the reads of the transaction. */
+    public ReadSet reads() {
+        return reads;
     }
 
     /** Returns the paths that must not have changed since the transaction began. */

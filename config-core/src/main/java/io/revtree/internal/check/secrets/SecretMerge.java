@@ -89,7 +89,9 @@ public record SecretMerge(
         Merged byValue = ThreeWayMerge.of(alike.subList(2, alike.size()), alike.get(0), alike.get(1), settings, decide);
         Tree merged = byValue.tree().hash();
         return new Merged(
-                secrets.replaced(merged, secrets.changes(ours, merged), standIns::original), byValue.conflicts());
+                secrets.replaced(merged, secrets.changes(ours, merged), standIns::original),
+                byValue.conflicts(),
+                byValue.overlaps());
     }
 
     /** Returns the nodes of conflicts, each with whether all below it takes part. Positions differ between the sides. */

@@ -6,6 +6,7 @@ import io.revtree.ConfigPath;
 import io.revtree.ConfigPreview;
 import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
+import io.revtree.TransactionId;
 import io.revtree.internal.check.gate.Checks;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.Guard;
@@ -15,6 +16,7 @@ import io.revtree.internal.check.secrets.Sealing;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.util.thread.Retries;
@@ -290,6 +292,7 @@ public final class Branch {
                     case RETURN -> {
                         reports.ended(pending);
                         Draft landed = pending.outcome();
+                        OwnCommits.landed(this, landed);
                         follower.returning(landed, scheduler.isQueued());
                         return landed;
                     }
@@ -301,6 +304,26 @@ public final class Branch {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /**
+     * Waits until other writers wait for this thread. {@link #head} is then the head on which its next commit lands, if that comes in time.
+     *
+     * @param lost the last try of the transaction, which a withdrawal names
+     * @param functionNanos how long the thread expects to take until that commit
+     * @return null if no turn is that long
+     * @throws io.revtree.CommitWithdrawnException after an interrupt, or after the time limit of a commit
+     */
+    public @Nullable TransactionTurn awaitTurn(TransactionId lost, long functionNanos) {
+        TreeSettings settings = repository.settings();
+        // The commits that wait must not reach their own time limit.
+        long limitNanos = Math.min(
+                WriterQueue.limitFor(functionNanos, 0), settings.commitTimeout().toNanos() / 2);
+        if (functionNanos >= limitNanos) {
+            return null;
+        }
+        PendingCommit place = groupCommit.enterTurn(new CommitInfo(lost, settings.author(), ""));
+        return TransactionTurn.await(groupCommit, scheduler, place, functionNanos, limitNanos);
     }
 
     /** Returns the result that an update of a head would have at the gate. Nothing is written. */

@@ -1,8 +1,10 @@
 package io.revtree.internal.commit.branch;
 
 import io.revtree.internal.util.thread.SystemCalls;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Waking a thread takes longer than building a draft. So a thread that is awake may overtake one that sleeps, unless
  * the sleeping one has waited for {@value #WAIT_MILLIS_MAX} milliseconds.
+ *
+ * <p>A {@link TransactionTurn} waits here too. It overtakes nobody, and when it ends, the other turns go behind all waiting commits. So a
+ * commit waits for at most one function.
  */
 final class DraftQueue {
 
@@ -19,12 +24,18 @@ final class DraftQueue {
 
     private final PriorityQueue<PendingCommit> waiting = new PriorityQueue<>(PendingCommit.BY_ARRIVAL);
 
+    private final AtomicLong tickets = new AtomicLong();
+
     /** The commit whose draft is being built; null when none is. */
     private volatile @Nullable PendingCommit drafting;
 
+    /** Returns the next place in the order of arrival. Needs no lock. */
+    long nextTicket() {
+        return tickets.getAndIncrement();
+    }
+
     /** Gives a commit the right to build its draft, if it is free and no other commit comes first. */
-    boolean startDraft(PendingCommit pending, String branch) {
-        failOverdue(branch);
+    boolean startDraft(PendingCommit pending) {
         if (drafting != null || !mayGoNext(pending)) {
             return false;
         }
@@ -41,7 +52,10 @@ final class DraftQueue {
         PendingCommit first = waiting.peek();
         return first == null
                 || PendingCommit.BY_ARRIVAL.compare(pending, first) <= 0
-                || (first.asleep && !first.redraft && SystemCalls.nanoTime() - first.arrivedNanos < WAIT_NANOS_MAX);
+                || (!pending.isTurn
+                        && first.asleep
+                        && !first.redraft
+                        && SystemCalls.nanoTime() - first.arrivedNanos < WAIT_NANOS_MAX);
     }
 
     /** Notes that the thread of a commit does not sleep any more. */
@@ -69,16 +83,42 @@ final class DraftQueue {
         return first;
     }
 
-    /** Fails the commit whose draft is being built if its user code exceeds the time limit while others wait. */
-    private void failOverdue(String branch) {
+    /** Fails the commit whose draft is being built, or ends the turn, if its user code exceeds the time limit while others wait. */
+    void failOverdue(String branch) {
         PendingCommit current = drafting;
         if (!waiting.isEmpty()
                 && current != null
                 && current.userCodeDeadlineNanos != 0
                 && SystemCalls.nanoTime() - current.userCodeDeadlineNanos >= 0) {
+            if (current.isTurn) {
+                endTurn(current);
+                return;
+            }
             current.fail(new IllegalStateException("a commit on branch '" + branch
                     + "' was ended because its hooks exceeded their time limit while other commits waited"));
             drafting = null;
+        }
+    }
+
+    /** Ends a turn unless it has ended before, and lets the waiting commits go before the next one. */
+    void endTurn(PendingCommit turn) {
+        if (endDraft(turn)) {
+            List<PendingCommit> turns = waiting.stream()
+                    .filter(pending -> pending.isTurn)
+                    .sorted(PendingCommit.BY_ARRIVAL)
+                    .toList();
+            waiting.removeIf(pending -> pending.isTurn);
+            turns.forEach(next -> next.ticket = nextTicket());
+            waiting.addAll(turns);
+            wakeFirst();
+        }
+    }
+
+    /** Wakes the thread that has waited longest, if it waits for a turn. */
+    void wakeTurn() {
+        PendingCommit first = waiting.peek();
+        if (first != null && first.isTurn) {
+            first.wake();
         }
     }
 
@@ -156,7 +196,7 @@ final class DraftQueue {
         return drafting == pending;
     }
 
-    /** Returns the commit whose draft the calling thread is building; null if it builds none. Needs no lock. */
+    /** Returns the commit whose draft the calling thread is building, or its turn; null if it has neither. Needs no lock. */
     @Nullable
     PendingCommit draftingInThisThread() {
         PendingCommit current = drafting;

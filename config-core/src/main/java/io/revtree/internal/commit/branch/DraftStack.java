@@ -69,6 +69,11 @@ final class DraftStack {
         return publishing != null;
     }
 
+    /** Returns whether all drafts have landed or were dropped. */
+    boolean isEmpty() {
+        return ready.isEmpty() && publishing == null;
+    }
+
     /** Returns the number of drafts for the next batches. */
     int readyCount() {
         return ready.size();
@@ -94,7 +99,7 @@ final class DraftStack {
     BranchHead adopt(BranchHead read, long version) {
         if (version == headVersion || head.ref().sequence() < read.ref().sequence()) {
             set(read);
-            if (publishing == null && ready.isEmpty()) {
+            if (isEmpty()) {
                 top = head;
             }
         }

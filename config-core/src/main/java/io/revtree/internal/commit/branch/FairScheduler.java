@@ -20,11 +20,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The scheduler only delays commits, by pausing their {@link GroupCommit}. The compare-and-set of the head still
  * decides what lands, so two processes that both believe to have the turn do no harm. A thread of the scheduler makes
- * all its calls of the store, while the commits wait where an interrupt or a timeout withdraws them. After any fault
+ * the calls of the queue, while the commits wait where an interrupt or a timeout withdraws them. After any fault
  * that thread ends, and the commits race again.
  *
  * <ol>
- *   <li><b>Join.</b> A process joins the {@link WriterQueue} when it has lost twice in a row, or once with a slow draft.
+ *   <li><b>Join.</b> A process joins the {@link WriterQueue} when it has lost twice in a row, or once with a slow draft,
+ *       or for a {@link TransactionTurn}.
  *   <li><b>Claim.</b> When its turn has come, it marks the head as claimed. The next publish of any other process then
  *       loses, or finds the mark, and that process joins too.
  *   <li><b>Look.</b> A claim cannot hit a head that moves all the time. So a process that publishes a lot reads the queue
@@ -139,11 +140,74 @@ final class FairScheduler {
         }
     }
 
+    /**
+     * Asks for a turn of this process that is long enough for the function of a transaction.
+     *
+     * @return true if the function can run now; false if the commits are paused until the next turn
+     */
+    synchronized boolean requestTurn(long functionNanos) {
+        draftNanos = Math.max(draftNanos, functionNanos);
+        if (membership == null) {
+            return !join();
+        }
+        if (membership.hasLeft(functionNanos + functionNanos / 2)) {
+            return true;
+        }
+        membership.stop(Phase.OVER);
+        return false;
+    }
+
+    /**
+     * Claims the head for a slow function. Each commit removes the claim of the turn, and a process that seldom writes would then not
+     * notice the queue. A quick function is cheaper to run again than to protect.
+     */
+    void claimFor(long functionNanos) {
+        try {
+            if (functionNanos >= IDLE_NANOS && !groupCommit.head().isClaimed()) {
+                catchUp(true);
+            }
+        } catch (RuntimeException e) {
+            LOG.debug("a transaction on branch '{}' goes on without a claim", branch, e);
+        }
+    }
+
     private boolean isNewClaim(BranchHead head) {
         if (!head.isClaimed() || Arrays.equals(head.value(), knownClaim)) {
             return false;
         }
         knownClaim = head.value();
+        return true;
+    }
+
+    /** Reads the head, and tries to claim it for as long as the draft would take that is lost otherwise. */
+    private void catchUp(boolean claim) {
+        long until = SystemCalls.nanoTime();
+        synchronized (this) {
+            until += draftNanos;
+        }
+        Retries tries = new Retries(CLAIMS_MAX);
+        while (tries.next()) {
+            refresh.run();
+            if (!claim || claim() || SystemCalls.nanoTime() - until >= 0) {
+                return;
+            }
+        }
+    }
+
+    private boolean claim() {
+        long version = groupCommit.headVersion();
+        BranchHead head = groupCommit.head();
+        if (head.isClaimed()) {
+            return true;
+        }
+        byte[] claimed = head.ref().claimedValue();
+        if (!store.compareAndSetRef(HeadRef.PREFIX + branch, head.value(), claimed)) {
+            return false;
+        }
+        groupCommit.adopt(headReader.read(claimed, head), version);
+        synchronized (this) {
+            knownClaim = claimed;
+        }
         return true;
     }
 
@@ -216,6 +280,7 @@ final class FairScheduler {
         // Guarded by the scheduler.
         private Phase phase = Phase.WAITING;
         private long sliceEndNanos;
+        private long limitEndNanos;
 
         /** The number of commits that waited for this turn and have not landed yet. */
         private int owed;
@@ -275,38 +340,6 @@ final class FairScheduler {
             return true;
         }
 
-        /** Reads the head, and tries to claim it for as long as the draft would take that is lost otherwise. */
-        private void catchUp(boolean claim) {
-            long until = SystemCalls.nanoTime();
-            synchronized (FairScheduler.this) {
-                until += draftNanos;
-            }
-            Retries tries = new Retries(CLAIMS_MAX);
-            while (tries.next()) {
-                refresh.run();
-                if (!claim || claim() || SystemCalls.nanoTime() - until >= 0) {
-                    return;
-                }
-            }
-        }
-
-        private boolean claim() {
-            long version = groupCommit.headVersion();
-            BranchHead head = groupCommit.head();
-            if (head.isClaimed()) {
-                return true;
-            }
-            byte[] claimed = head.ref().claimedValue();
-            if (!store.compareAndSetRef(HeadRef.PREFIX + branch, head.value(), claimed)) {
-                return false;
-            }
-            groupCommit.adopt(headReader.read(claimed, head), version);
-            synchronized (FairScheduler.this) {
-                knownClaim = claimed;
-            }
-            return true;
-        }
-
         /** Lets the commits run, and returns why they must stop. */
         private Phase commit(boolean isNewTurn) {
             synchronized (FairScheduler.this) {
@@ -316,6 +349,7 @@ final class FairScheduler {
                 }
                 phase = Phase.COMMITTING;
                 sliceEndNanos = queue.sliceEndNanos();
+                limitEndNanos = queue.limitEndNanos();
                 owed = groupCommit.waitingCount();
                 groupCommit.resume();
             }
@@ -326,7 +360,7 @@ final class FairScheduler {
                         return phase;
                     }
                     // A process whose draft or publish hangs must not take another turn. It joins again when it loses.
-                    if (isIdle() || SystemCalls.nanoTime() - queue.limitEndNanos() >= 0) {
+                    if (isIdle() || !hasLeft(0)) {
                         return Phase.DONE;
                     }
                 }
@@ -339,6 +373,11 @@ final class FairScheduler {
                         || (SystemCalls.nanoTime() - landedNanos >= IDLE_NANOS + 2 * queue.callNanos()
                                 && groupCommit.isIdle());
             }
+        }
+
+        /** Returns whether the commits run, and may do so for longer than a time. Call it with the lock of the scheduler. */
+        boolean hasLeft(long nanos) {
+            return phase == Phase.COMMITTING && limitEndNanos - SystemCalls.nanoTime() > nanos;
         }
 
         /** Call it with the lock of the scheduler. */

@@ -9,7 +9,6 @@ import io.revtree.store.StoreLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,6 @@ final class GroupCommit {
 
     private final String branch;
     private final long timeoutNanos;
-    private final AtomicLong tickets = new AtomicLong();
 
     /**
      * A monitor, because the JVM lets a thread that waits for one spin first. It is held for less time than falling
@@ -144,18 +142,51 @@ final class GroupCommit {
     /** Returns whether no commit is under way. */
     boolean isIdle() {
         synchronized (lock) {
-            return queue.isEmpty() && drafts.readyCount() == 0 && !drafts.isPublishing();
+            return queue.isEmpty() && drafts.isEmpty();
         }
     }
 
-    /** Registers a commit of the calling thread. */
+    /** Registers a commit of the calling thread. If the thread has a turn, the commit takes its place. */
     PendingCommit enter(CommitInfo info, CommitAttempt attempt) {
-        if (queue.draftingInThisThread() != null) {
+        PendingCommit turn = queue.draftingInThisThread();
+        if (turn != null && !turn.isTurn) {
             throw new IllegalStateException("this thread is already building a commit on branch '" + branch
                     + "'; make this change part of that commit");
         }
         long now = SystemCalls.nanoTime();
-        return new PendingCommit(info, attempt, tickets.getAndIncrement(), now, now + timeoutNanos);
+        if (turn == null) {
+            return new PendingCommit(info, attempt, queue.nextTicket(), now, now + timeoutNanos);
+        }
+        synchronized (lock) {
+            PendingCommit pending = new PendingCommit(info, attempt, turn.ticket, now, now + timeoutNanos);
+            queue.add(pending);
+            queue.endTurn(turn);
+            return pending;
+        }
+    }
+
+    /** Registers the place of a {@link TransactionTurn}. The turn has come when {@link #next} returns {@link Step#DRAFT}. */
+    PendingCommit enterTurn(CommitInfo info) {
+        PendingCommit place = enter(info, head -> new BranchUpdate.Change(head.tree()));
+        place.isTurn = true;
+        return place;
+    }
+
+    /** Lets a turn that has come wait again, in its old place. */
+    void requeueTurn(PendingCommit place) {
+        synchronized (lock) {
+            queue.endDraft(place);
+            place.state = PendingCommit.State.WAITING;
+            queue.add(place);
+            queue.wakeFirst();
+        }
+    }
+
+    /** Ends a turn, unless it has ended before. */
+    void endTurn(PendingCommit place) {
+        synchronized (lock) {
+            queue.endTurn(place);
+        }
     }
 
     /**
@@ -186,7 +217,7 @@ final class GroupCommit {
             endIfOverdue(pending);
         }
         // Build the draft, if no other thread is building one.
-        if (pending.state == PendingCommit.State.WAITING && !paused && queue.startDraft(pending, branch)) {
+        if (pending.state == PendingCommit.State.WAITING && !paused && startDraft(pending)) {
             pending.state = PendingCommit.State.DRAFTING;
             pending.base = drafts.top();
             return Step.DRAFT;
@@ -209,6 +240,12 @@ final class GroupCommit {
             queue.add(pending);
         }
         return null;
+    }
+
+    /** Takes the right to build a draft, if it is free. A turn also waits until all drafts have landed. */
+    private boolean startDraft(PendingCommit pending) {
+        queue.failOverdue(branch);
+        return (!pending.isTurn || drafts.isEmpty()) && queue.startDraft(pending);
     }
 
     /**
@@ -359,6 +396,7 @@ final class GroupCommit {
                 redraftReady();
             }
             wakeLowest();
+            queue.wakeTurn();
         }
         wakeDone(batch);
     }
@@ -435,7 +473,7 @@ final class GroupCommit {
     boolean limited(long limitNanos, Runnable code) {
         long deadline = SystemCalls.nanoTime() + limitNanos;
         PendingCommit own = queue.draftingInThisThread();
-        if (own == null) {
+        if (own == null || own.isTurn) {
             code.run();
             return SystemCalls.nanoTime() - deadline < 0;
         }
@@ -448,7 +486,8 @@ final class GroupCommit {
         return queue.isDrafting(own) && SystemCalls.nanoTime() - deadline < 0;
     }
 
-    private long setUserCodeDeadline(PendingCommit pending, long deadlineNanos) {
+    /** Sets the deadline as {@link DraftQueue#setUserCodeDeadline} does. */
+    long setUserCodeDeadline(PendingCommit pending, long deadlineNanos) {
         synchronized (lock) {
             return queue.setUserCodeDeadline(pending, deadlineNanos);
         }

@@ -32,8 +32,11 @@ final class PendingCommit {
     final CommitAttempt attempt;
     final Thread thread = Thread.currentThread();
 
-    /** Place in the order of arrival. */
-    final long ticket;
+    /** Place in the order of arrival. It changes only for a turn, while that is outside the {@link DraftQueue}. */
+    long ticket;
+
+    /** True if this is the place of a {@link TransactionTurn}, which takes the right to build a draft and builds none. */
+    boolean isTurn;
 
     final long arrivedNanos;
     final long deadlineNanos;

@@ -162,8 +162,12 @@ final class WriterQueue {
     }
 
     private Writer newWriter(long tryNanos) {
-        long limit = LIMIT_NANOS_MIN + TRIES_IN_TURN * tryNanos + CALLS_IN_TURN * callNanos;
-        return new Writer(SystemCalls.random(), (int) TimeUnit.NANOSECONDS.toMillis(Math.min(limit, LIMIT_NANOS_MAX)));
+        return new Writer(SystemCalls.random(), (int) TimeUnit.NANOSECONDS.toMillis(limitFor(tryNanos, callNanos)));
+    }
+
+    /** Returns the limit of a turn, given the time of one try to commit and that of one call of the store. */
+    static long limitFor(long tryNanos, long callNanos) {
+        return Math.min(LIMIT_NANOS_MIN + TRIES_IN_TURN * tryNanos + CALLS_IN_TURN * callNanos, LIMIT_NANOS_MAX);
     }
 
     /** Changes the queue, beginning with the value that was last seen. The change must do nothing the second time. */

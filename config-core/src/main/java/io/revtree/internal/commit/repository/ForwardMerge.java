@@ -133,7 +133,7 @@ public record ForwardMerge(Repository repository, BlobId schema, SecretMerge mer
                     return choice;
                 });
         left.addAll(merged.conflicts());
-        return new Merged(merged.tree(), ThreeWayMerge.inPathOrder(left, merged.tree()));
+        return new Merged(merged.tree(), ThreeWayMerge.inPathOrder(left, merged.tree()), merged.overlaps());
     }
 
     /** Refuses to take the older side of a conflict if that has a value which does not fit, even one that the base has too. */

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param hookTimeout how long a hook or a check may take
  * @param pollInterval the time between two reads of a watched branch
  * @param follow whether open branches are followed even if nobody watches them
+ * @param serializable whether transactions on the newest state are serializable
  * @param executor runs the calls of listeners; null for threads of the root
  * @param observer the observers of the root
  * @param checks the checks of every commit, in order
@@ -46,6 +47,7 @@ public record TreeSettings(
         Duration hookTimeout,
         Duration pollInterval,
         boolean follow,
+        boolean serializable,
         @Nullable Executor executor,
         ObserverList observer,
         List<Check> checks,
@@ -118,6 +120,7 @@ public record TreeSettings(
         public Duration hookTimeout = Duration.ofSeconds(10);
         public Duration pollInterval = Duration.ofMillis(500);
         public boolean follow;
+        public boolean serializable;
         public @Nullable Executor executor;
         public ObserverList observer = ObserverList.EMPTY;
         public final List<Check> checks = new ArrayList<>();
@@ -139,6 +142,7 @@ public record TreeSettings(
                     hookTimeout,
                     pollInterval,
                     follow,
+                    serializable,
                     executor,
                     observer,
                     List.copyOf(checks),

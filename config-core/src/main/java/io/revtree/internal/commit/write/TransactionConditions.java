@@ -76,6 +76,15 @@ public final class TransactionConditions {
         }
     }
 
+    /** Returns conflicts for the reads that the transaction depends on, and that differ in the tree of others. */
+    public List<Conflict> outdatedReads(Tree began, CommitObject newest, Tree others, Tree made) {
+        List<Conflict> conflicts = new ArrayList<>(0);
+        for (ConfigPath path : worktree.reads().outdated(began, others)) {
+            conflicts.add(conflict(path, newest, began, others, made));
+        }
+        return conflicts;
+    }
+
     /**
      * Returns conflicts for the conditions that others have changed.
      *

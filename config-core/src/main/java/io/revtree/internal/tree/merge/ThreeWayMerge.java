@@ -77,6 +77,8 @@ public final class ThreeWayMerge {
     /** The path of the last conflict, whose nodes further conflicts there share. */
     private String lastConflict = "";
 
+    private boolean overlaps;
+
     private ThreeWayMerge(MergeSettings settings, Function<Conflict, MergeChoice> decide) {
         this.settings = settings;
         this.deep = settings.schema().isDeepMerge()
@@ -90,8 +92,10 @@ public final class ThreeWayMerge {
      *
      * @param tree the merged tree, which is not hashed; at conflicts it has the side that was merged into
      * @param conflicts the conflicts that are left, in path order
+     * @param overlaps true if both sides changed the own fields of one node, one container without keys, or a node that is absent somewhere.
+     *     Otherwise they have no change in common
      */
-    public record Merged(Tree tree, List<Conflict> conflicts) {
+    public record Merged(Tree tree, List<Conflict> conflicts, boolean overlaps) {
 
         /** Returns the merged tree, or throws {@link MergeConflictException} with all conflicts. */
         public Tree orThrow() {
@@ -130,7 +134,8 @@ public final class ThreeWayMerge {
                 each(bases, base -> base.in(context).root()),
                 ours.root(),
                 theirs.in(context, bases.get(0)).root());
-        return new Merged(ours.withRoot(Objects.requireNonNull(root)), inPathOrder(merge.conflicts, ours));
+        return new Merged(
+                ours.withRoot(Objects.requireNonNull(root)), inPathOrder(merge.conflicts, ours), merge.overlaps);
     }
 
     /** Returns conflicts in the order in which diffs list changes. */
@@ -175,7 +180,11 @@ public final class ThreeWayMerge {
     /** Merges a node that may be absent on any side. */
     @Nullable
     Node node(ConfigPath path, List<? extends @Nullable Node> bases, @Nullable Node ours, @Nullable Node theirs) {
-        if (same(ours, theirs) || allSame(bases, theirs)) {
+        if (allSame(bases, theirs)) {
+            return ours;
+        }
+        if (same(ours, theirs)) {
+            overlaps = true;
             return ours;
         }
         if (allSame(bases, ours)) {
@@ -202,6 +211,7 @@ public final class ThreeWayMerge {
     /** Merges a node that a base or a side lacks, and that both sides have changed. */
     private @Nullable Node whole(
             ConfigPath path, List<? extends @Nullable Node> bases, @Nullable Node ours, @Nullable Node theirs) {
+        overlaps = true;
         if (deep != null) {
             Reencodings contents = new Reencodings(deep);
             if (ours != null && theirs != null && contents.isSame(ours, theirs)) {
@@ -236,11 +246,15 @@ public final class ThreeWayMerge {
     }
 
     private Node own(ConfigPath path, NodeConflicts places, List<Node> bases, Node ours, Node theirs) {
-        if (ours.ownEquals(theirs) || bases.stream().allMatch(theirs::ownEquals)) {
+        if (bases.stream().allMatch(theirs::ownEquals)) {
             return ours;
         }
         if (bases.stream().allMatch(ours::ownEquals)) {
             return ours.withOwn(theirs.own());
+        }
+        overlaps = true;
+        if (ours.ownEquals(theirs)) {
+            return ours;
         }
         if (settings.policy() == MergePolicy.ATOMIC || ours.type().isAtomic()) {
             if (deep != null && isOwnSame(ours, theirs)) {
@@ -332,10 +346,14 @@ public final class ThreeWayMerge {
             Node merged) {
         Child mine = ours.child(number);
         Child other = Child.settled(theirs.child(number));
-        if (Child.isSame(mine, other) || bases.stream().allMatch(base -> Child.isSame(base.child(number), other))) {
+        if (bases.stream().allMatch(base -> Child.isSame(base.child(number), other))) {
             return merged;
         }
         boolean isOursUnchanged = bases.stream().allMatch(base -> Child.isSame(base.child(number), mine));
+        overlaps |= !isOursUnchanged;
+        if (Child.isSame(mine, other)) {
+            return merged;
+        }
         if (!isOursUnchanged && deep != null && field != null) {
             Container their = other instanceof Child.Many many ? many.container() : theirs.containerOrEmpty(field);
             ChildListMerge list = new ChildListMerge(

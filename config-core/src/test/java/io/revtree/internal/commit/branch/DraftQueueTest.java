@@ -32,7 +32,7 @@ class DraftQueueTest {
         queue.add(late);
         queue.fallsAsleep(late);
 
-        assertThat(queue.startDraft(early, "main")).isTrue();
+        assertThat(queue.startDraft(early)).isTrue();
         assertThat(queue.endDraft(early)).isTrue();
         assertThat(queue.nextToWake()).isSameAs(late);
     }
@@ -43,7 +43,7 @@ class DraftQueueTest {
         queue.add(early);
         queue.fallsAsleep(early);
 
-        assertThat(queue.startDraft(pending(2), "main")).isFalse();
-        assertThat(queue.startDraft(early, "main")).isTrue();
+        assertThat(queue.startDraft(pending(2))).isFalse();
+        assertThat(queue.startDraft(early)).isTrue();
     }
 }
