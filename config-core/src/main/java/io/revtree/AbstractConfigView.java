@@ -3,8 +3,8 @@ package io.revtree;
 import com.google.protobuf.Message;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTypes;
-import io.revtree.internal.tree.diff.Read;
 import io.revtree.internal.tree.diff.ReadSet;
+import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -50,7 +50,7 @@ abstract class AbstractConfigView implements ConfigView {
     }
 
     /** Tells the transaction, if there is one, of a read. */
-    final void note(String path, Function<String, Read> read) {
+    final void note(String path, Function<String, TrackedRead> read) {
         ReadSet reads = reads();
         if (reads != null) {
             reads.add(read.apply(fromRoot(path)));
@@ -60,7 +60,7 @@ abstract class AbstractConfigView implements ConfigView {
     final void noteContent(String path, int depth) {
         ReadSet reads = reads();
         if (reads != null) {
-            reads.add(new Read.Content(fromRoot(path), depth));
+            reads.add(new TrackedRead.Content(fromRoot(path), depth));
         }
     }
 
@@ -181,31 +181,31 @@ abstract class AbstractConfigView implements ConfigView {
 
     @Override
     public Stream<String> keys(String container) {
-        note(container, Read.Keys::new);
+        note(container, TrackedRead.Keys::new);
         return steps(() -> tree().keys(absolute(container)));
     }
 
     @Override
     public List<String> keys(String container, PageRequest page) {
-        note(container, Read.Keys::new);
+        note(container, TrackedRead.Keys::new);
         return reading(() -> tree().keys(absolute(container), page));
     }
 
     @Override
     public long count(String container) {
-        note(container, Read.Keys::new);
+        note(container, TrackedRead.Keys::new);
         return reading(() -> tree().count(absolute(container)));
     }
 
     @Override
     public boolean exists(String path) {
-        note(path, Read.Presence::new);
+        note(path, TrackedRead.Presence::new);
         return reading(() -> tree().exists(absolute(path)));
     }
 
     @Override
     public Stream<FoundNode> find(String pattern) {
-        note(pattern, Read.Matches::new);
+        note(pattern, TrackedRead.Matches::new);
         Stream<FoundNode> found = steps(() -> tree().find(PathPattern.parse(fromRoot(pattern)), readHooks()));
         int above = place().isRoot() ? 0 : place().toString().length();
         return above == 0 ? found : found.map(node -> new FoundNode(below(node.path(), above), node.message()));

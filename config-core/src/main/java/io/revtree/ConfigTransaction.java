@@ -24,11 +24,11 @@ import io.revtree.internal.commit.repository.RestoreEdit;
 import io.revtree.internal.commit.write.CarriedUpgrade;
 import io.revtree.internal.commit.write.LostUpdateCheck;
 import io.revtree.internal.commit.write.TransactionConditions;
+import io.revtree.internal.commit.write.TransactionMerge;
 import io.revtree.internal.commit.write.TransactionMoves;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.tree.diff.Read;
 import io.revtree.internal.tree.diff.ReadSet;
-import io.revtree.internal.tree.merge.ThreeWayMerge;
+import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.FieldFilter;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.NodeSet;
@@ -492,7 +492,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         repository.checkOpen();
         BranchHead head = branch.refresh();
         Tree edited = edited().hash();
-        ThreeWayMerge.Merged merged = merged(head, began, edited);
+        TransactionMerge.Result merged = merged(head, began, edited);
         Tree next = merged.tree().hash();
         if (merged.conflicts().isEmpty()) {
             try {
@@ -531,24 +531,12 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             throw new RevisionNotFoundException(revision + " is not a commit of branch '" + branch.name()
                     + "' after the one that this transaction began with");
         }
-        checkSameEra(began, branch.head());
-        Tree next = repository.ancestor(commit, branch.head().tree());
         Tree edited = edited().hash();
-        ThreeWayMerge.Merged merged = repository.reading(began.commit(), () -> {
-            List<Conflict> changed = changedConditions(next, commit, began, edited);
-            changed.addAll(outdatedReads(next, commit, began, edited));
-            if (!changed.isEmpty()) {
-                throw new MergeConflictException(ThreeWayMerge.inPathOrder(changed, edited));
-            }
-            return merger(branch.head()).of(List.of(began.tree()), next, edited, decide);
-        });
-        Tree shown = merged.tree().hash();
-        List<Conflict> overtaken = moves.conflicts(began.tree(), next, shown);
-        if (!overtaken.isEmpty()) {
-            throw new MergeConflictException(overtaken);
-        }
-        worktree.rebase(shown);
-        base = new Base(commit, next, shown, began.seenUntil(edited));
+        TransactionMerge merge = merge(branch.head(), began, edited);
+        Tree next = repository.ancestor(commit, branch.head().tree());
+        TransactionMerge.Result merged = repository.reading(began.commit(), () -> merge.rebased(commit, next, decide));
+        worktree.rebase(merged.tree());
+        base = new Base(commit, next, merged.tree(), began.seenUntil(edited));
         return merged.conflicts();
     }
 
@@ -594,24 +582,26 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
             lostUpdates.warnOfOwnCommits(branch.name());
         }
         CommitAttempt attempt = new CommitAttempt() {
-            /** Once the edits have run again, their first run must not land: the caller has seen the later one. */
-            private List<Conflict> conflicts = List.of();
+            /** The conflict after which the edits have run again. Their first run must then not land, since the caller saw a later one. */
+            private @Nullable MergeConflictException repeatedFor;
 
             @Override
             public BranchUpdate onto(BranchHead head) {
-                if (conflicts.isEmpty()) {
-                    ThreeWayMerge.Merged merged = merged(head, began, made);
+                MergeConflictException conflict = repeatedFor;
+                if (conflict == null) {
+                    TransactionMerge.Result merged = merged(head, began, made);
                     if (merged.conflicts().isEmpty()) {
                         return updateTo(merged.tree());
                     }
-                    if (!isQuick || repetition == null) {
-                        return updateTo(merged.orThrow());
-                    }
-                    conflicts = merged.conflicts();
+                    conflict = new MergeConflictException(merged.conflicts(), merged.isOutdated());
                 }
-                Tree repeated = Objects.requireNonNull(repetition).apply(head);
+                if (!isQuick || repetition == null) {
+                    throw conflict;
+                }
+                repeatedFor = conflict;
+                Tree repeated = repetition.apply(head);
                 if (repeated == null) {
-                    throw new MergeConflictException(conflicts);
+                    throw conflict;
                 }
                 return new BranchUpdate.Change(repeated);
             }
@@ -732,56 +722,15 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 schemaOn(head.commit()), sealing.keys(), branch.head().commit());
     }
 
-    /** Merges the edits into a head. The result has all reasons against the commit as conflicts, and is hashed if there is none. */
-    private ThreeWayMerge.Merged merged(BranchHead head, Base began, Tree made) {
+    private TransactionMerge merge(BranchHead head, Base began, Tree made) {
         checkSameEra(began, head);
-        return repository.reading(began.commit(), () -> {
-            SecretMerge merger = merger(head);
-            Tree now = treeOf(head);
-            Tree others = lostUpdates == null ? now : lostUpdates.ofOthers(now, merger);
-            List<Conflict> conflicts = changedConditions(head.tree(), head.commit(), began, made);
-            ThreeWayMerge.Merged merged = merger.of(began.tree(), now, made);
-            conflicts.addAll(merged.conflicts());
-            if (conflicts.isEmpty()) {
-                conflicts.addAll(outdatedReads(others, head.commit(), began, made));
-            }
-            if (conflicts.isEmpty() && lostUpdates != null) {
-                ConfigPath equal = LostUpdateCheck.equalChange(
-                        began.tree(),
-                        others,
-                        made,
-                        others == now ? merged : merger.of(began.tree(), others, made),
-                        merger);
-                if (equal != null) {
-                    conflicts.add(new Conflict(equal.toString(), "", null, null, null));
-                }
-            }
-            Tree next = conflicts.isEmpty() ? merged.tree().hash() : merged.tree();
-            if (conflicts.isEmpty()) {
-                conflicts.addAll(moves.conflicts(began.tree(), head.tree(), next));
-            }
-            return new ThreeWayMerge.Merged(
-                    next,
-                    conflicts.isEmpty() ? conflicts : ThreeWayMerge.inPathOrder(conflicts, made),
-                    merged.overlaps());
-        });
+        return new TransactionMerge(
+                began.commit(), began.tree(), made, visible(), merger(head), conditions, moves, lostUpdates);
     }
 
-    private List<Conflict> outdatedReads(Tree others, CommitObject newest, Base began, Tree made) {
-        return conditions.outdatedReads(
-                Projection.of(began.tree(), visible()),
-                newest,
-                Projection.of(others, visible()),
-                Projection.of(made, visible()));
-    }
-
-    private List<Conflict> changedConditions(Tree now, CommitObject newest, Base began, Tree made) {
-        return conditions.conflicts(
-                began.commit(),
-                Projection.of(began.tree(), visible()),
-                newest,
-                Projection.of(now, visible()),
-                Projection.of(made, visible()));
+    private TransactionMerge.Result merged(BranchHead head, Base began, Tree made) {
+        return repository.reading(
+                began.commit(), () -> merge(head, began, made).into(head.commit(), head.tree(), treeOf(head)));
     }
 
     /** Returns whether the commit of this transaction has failed with an exception that a try on a newer state may avoid. */
@@ -875,7 +824,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         if (field == null) {
             worktree.decided().add(edited().spelled(path));
         } else {
-            reads().claim(new Read.Field(path.toString(), field));
+            reads().claim(new TrackedRead.Field(path.toString(), field));
         }
         return changed;
     }

@@ -3,7 +3,7 @@ package io.revtree;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Thrown when two sides changed the same place differently. Nothing was committed. */
+/** Thrown when two sides changed the same place differently, or others changed data on which a transaction depends. Nothing was committed. */
 public final class MergeConflictException extends ConfigException {
 
     private static final long serialVersionUID = 1L;
@@ -18,7 +18,12 @@ public final class MergeConflictException extends ConfigException {
      * @param conflicts all conflicts, at least one
      */
     public MergeConflictException(List<Conflict> conflicts) {
-        super(conflicts.get(0).path(), describe(conflicts));
+        this(conflicts, false);
+    }
+
+    /** Creates the exception, with another message if the edits merge but {@code isOutdated}. */
+    MergeConflictException(List<Conflict> conflicts, boolean isOutdated) {
+        super(conflicts.get(0).path(), describe(conflicts, isOutdated));
         this.conflicts = List.copyOf(conflicts);
     }
 
@@ -31,13 +36,16 @@ public final class MergeConflictException extends ConfigException {
         return conflicts == null ? List.of() : conflicts;
     }
 
-    private static String describe(List<Conflict> conflicts) {
+    private static String describe(List<Conflict> conflicts, boolean isOutdated) {
         String shown = conflicts.stream()
                 .limit(SHOWN_MAX)
                 .map(conflict ->
                         conflict.field().isEmpty() ? conflict.path() : conflict.path() + " " + conflict.field())
                 .collect(Collectors.joining(", "));
         String rest = conflicts.size() > SHOWN_MAX ? " and " + (conflicts.size() - SHOWN_MAX) + " more" : "";
-        return "changed differently on both sides (" + shown + rest + "); read the newest state and decide again";
+        String cause = isOutdated
+                ? "others changed data on which this transaction depends"
+                : "changed differently on both sides";
+        return cause + " (" + shown + rest + "); read the newest state and decide again";
     }
 }

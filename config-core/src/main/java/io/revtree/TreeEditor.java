@@ -6,8 +6,8 @@ import io.revtree.internal.proto.schema.OutdatedTypes;
 import io.revtree.internal.proto.value.NestedValue;
 import io.revtree.internal.proto.value.ValueTrace;
 import io.revtree.internal.proto.value.ValueTypes;
-import io.revtree.internal.tree.diff.Read;
 import io.revtree.internal.tree.diff.ReadSet;
+import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.PartialEdit;
@@ -46,14 +46,17 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
      * @return the new fields
      */
     Message compute(ConfigPath path, @Nullable String field, UnaryOperator<Message> change, boolean strictly) {
-        noteEdit(field == null ? new Read.Content(path.toString(), 0) : new Read.Field(path.toString(), field));
+        noteEdit(
+                field == null
+                        ? new TrackedRead.Content(path.toString(), 0)
+                        : new TrackedRead.Field(path.toString(), field));
         Message changed = change.apply(tree().read(path, 0));
         make(new EditDescription("update", path), tree -> tree.update(path, changed, strictly));
         return changed;
     }
 
     /** Tells the transaction, if there is one, which part of the tree decides the effect of an edit. */
-    final void noteEdit(Read read) {
+    final void noteEdit(TrackedRead read) {
         ReadSet reads = reads();
         if (reads != null) {
             reads.addForEdit(read);
@@ -62,8 +65,8 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
 
     /** Tells the transaction of an edit that inserts a node, or replaces it with everything below it. */
     final void noteReplacement(ConfigPath path) {
-        noteEdit(new Read.Content(path.toString(), -1));
-        noteEdit(new Read.Presence(path.above().toString()));
+        noteEdit(new TrackedRead.Content(path.toString(), -1));
+        noteEdit(new TrackedRead.Presence(path.above().toString()));
     }
 
     @Override
@@ -94,25 +97,25 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     @Override
     public void update(String path, Message message) {
         ConfigPath place = absolute(path);
-        noteEdit(new Read.Content(place.toString(), 0));
+        noteEdit(new TrackedRead.Content(place.toString(), 0));
         make(new EditDescription("update", place), tree -> tree.update(place, message, strict));
     }
 
     @Override
     public void update(String path, Message message, FieldMask mask) {
         ConfigPath place = absolute(path);
-        mask.getPathsList().forEach(field -> noteEdit(new Read.Field(place.toString(), field)));
+        mask.getPathsList().forEach(field -> noteEdit(new TrackedRead.Field(place.toString(), field)));
         make(new EditDescription("update", place), tree -> tree.update(place, message, mask, strict));
     }
 
     @Override
     public void add(String container, Message message) {
         ConfigPath place = absolute(container);
-        noteEdit(new Read.Presence(place.toString())); // the merge notices if others add the same key
+        noteEdit(new TrackedRead.Presence(place.toString())); // the merge notices if others add the same key
         try {
             make(new EditDescription("add to", place), tree -> tree.add(place, message));
         } catch (DuplicateKeyException e) {
-            noteEdit(new Read.Keys(place.toString()));
+            noteEdit(new TrackedRead.Keys(place.toString()));
             throw e;
         }
     }
@@ -129,7 +132,7 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     @Override
     public void remove(String path) {
         ConfigPath place = absolute(path);
-        noteEdit(new Read.Content(place.toString(), -1));
+        noteEdit(new TrackedRead.Content(place.toString(), -1));
         make(new EditDescription("remove", place), PartialEdit.of(visible(), place, tree -> tree.remove(place)));
     }
 

@@ -156,7 +156,7 @@ class SerializableTest {
             assertThat(tx.preview().conflicts()).extracting(Conflict::path).containsExactly(DEVICE + "/ports");
             assertThatThrownBy(tx::commit)
                     .isInstanceOf(MergeConflictException.class)
-                    .hasMessageContaining(DEVICE + "/ports");
+                    .hasMessageContaining("data on which this transaction depends (" + DEVICE + "/ports)");
         }
         assertThat(root.keys(DEVICE + "/ports")).containsExactly("1", "x");
     }

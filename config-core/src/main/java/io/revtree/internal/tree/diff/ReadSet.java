@@ -25,8 +25,8 @@ public final class ReadSet {
     private static final int READS_MAX = 10_000;
 
     private final boolean serializable;
-    private final Set<Read> reads = new LinkedHashSet<>();
-    private final Set<Read.Field> claims = new LinkedHashSet<>();
+    private final Set<TrackedRead> reads = new LinkedHashSet<>();
+    private final Set<TrackedRead.Field> claims = new LinkedHashSet<>();
 
     /** Begins without reads. */
     public ReadSet(boolean serializable) {
@@ -34,19 +34,19 @@ public final class ReadSet {
     }
 
     /** Notes a read, whether it finds something or not. A parallel stream may call this from several threads. */
-    public synchronized void add(Read read) {
-        reads.add(serializable || reads.size() < READS_MAX ? read : Read.Content.ALL);
+    public synchronized void add(TrackedRead read) {
+        reads.add(serializable || reads.size() < READS_MAX ? read : TrackedRead.Content.ALL);
     }
 
     /** Notes the part of the tree that decides the effect of an edit. */
-    public void addForEdit(Read read) {
+    public void addForEdit(TrackedRead read) {
         if (serializable) {
             reads.add(read);
         }
     }
 
     /** Notes a field that others must not change, not even to the value that the transaction gives it. */
-    public void claim(Read.Field field) {
+    public void claim(TrackedRead.Field field) {
         claims.add(field);
     }
 
@@ -74,7 +74,7 @@ public final class ReadSet {
             return now;
         }
         Tree mixed = began;
-        for (Read.Field claim : claims) {
+        for (TrackedRead.Field claim : claims) {
             ConfigPath path = ConfigPath.parse(claim.path());
             Node before = began.findOrDefault(path);
             Node after = now.findOrDefault(path);
@@ -85,11 +85,12 @@ public final class ReadSet {
         return mixed;
     }
 
-    private static void addDifferences(Collection<? extends Read> all, Tree began, Tree now, Set<ConfigPath> places) {
+    private static void addDifferences(
+            Collection<? extends TrackedRead> all, Tree began, Tree now, Set<ConfigPath> places) {
         if (began == now) {
             return;
         }
-        for (Read read : all) {
+        for (TrackedRead read : all) {
             ConfigPath place = difference(read, began, now);
             if (place != null) {
                 places.add(place);
@@ -97,7 +98,7 @@ public final class ReadSet {
         }
     }
 
-    private static @Nullable ConfigPath difference(Read read, Tree began, Tree now) {
+    private static @Nullable ConfigPath difference(TrackedRead read, Tree began, Tree now) {
         try {
             return read.difference(began, now);
         } catch (InvalidPathException | NodeNotFoundException | NotAContainerException | TypeMismatchException e) {

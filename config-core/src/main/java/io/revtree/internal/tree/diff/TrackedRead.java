@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A part of the tree on which a transaction depends. Paths are absolute, and stay text until two trees are compared, which only happens if
  * others have committed meanwhile. Immutable.
  */
-public sealed interface Read {
+public sealed interface TrackedRead {
 
     /**
      * Returns a place at which this read gives different results in two trees; null if there is none.
@@ -34,7 +34,7 @@ public sealed interface Read {
     ConfigPath difference(Tree before, Tree after);
 
     /** A read of one node or container. */
-    sealed interface OfPath extends Read {
+    sealed interface OfPath extends TrackedRead {
 
         /** Returns the path of the node or the container. */
         String path();
@@ -153,7 +153,7 @@ public sealed interface Read {
     }
 
     /** The own fields of all nodes that match a pattern. */
-    record Matches(String pattern) implements Read {
+    record Matches(String pattern) implements TrackedRead {
 
         @Override
         public @Nullable ConfigPath difference(Tree before, Tree after) {
