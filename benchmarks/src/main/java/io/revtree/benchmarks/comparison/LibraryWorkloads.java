@@ -2,6 +2,7 @@ package io.revtree.benchmarks.comparison;
 
 import static io.revtree.benchmarks.comparison.Workload.expect;
 
+import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigEditor;
 import io.revtree.ConfigRoot;
@@ -18,12 +19,18 @@ import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 /**
  * The program that measures operations of the library, each on a new tree of 100,000 children. For each name of an operation in its input,
- * it takes a turn and prints the rate. It also runs on release 0.2, and must use no later API.
+ * it takes a turn and prints the rate. It also runs on release 0.2, and must use no later API
+ * without asking for it.
  */
 final class LibraryWorkloads implements AutoCloseable {
 
@@ -32,6 +39,7 @@ final class LibraryWorkloads implements AutoCloseable {
     private static final int COMMITS_BETWEEN_PRUNES = 50_000;
     private static final int HISTORY_COMMITS = 5_000;
     private static final int CHANGES = 10;
+    private static final int THREADS = 32;
     private static final long TURN_NANOS = 300_000_000;
     private static final long WARMUP_NANOS_MAX = 12_000_000_000L;
     private static final long WARMUP_WINDOW_NANOS = 1_500_000_000;
@@ -75,7 +83,10 @@ final class LibraryWorkloads implements AutoCloseable {
 
     private Workload prepare(String operation) {
         return switch (operation) {
-            case "commit-memory" -> prunedCommits(tree(MEMORY));
+            case "commit-memory" -> pruned(tree(MEMORY), root -> commit(root, COMMITS_BETWEEN_PRUNES));
+            case "transact-alone" -> pruned(tree(MEMORY), root -> transact(root, 1, 1));
+            case "transact-serializable" -> pruned(tree(MEMORY), this::transactSerializably);
+            case "transact-threads" -> pruned(tree(MEMORY), root -> transact(root, 1, THREADS));
             case "commit-rocksdb" -> syncedCommits(tree("rocksdb:commits"));
             case "bulk-add" -> bulkAdds();
             case "read" -> reads(tree(MEMORY));
@@ -101,16 +112,54 @@ final class LibraryWorkloads implements AutoCloseable {
         closeTree.run();
     }
 
-    private Workload prunedCommits(ConfigRoot root) {
+    private Workload pruned(ConfigRoot root, Consumer<ConfigRoot> commits) {
         return () -> {
             long began = System.nanoTime();
-            commit(root, COMMITS_BETWEEN_PRUNES);
+            commits.accept(root);
             double rate = perSecond(COMMITS_BETWEEN_PRUNES, began);
             root.prune(Retention.latestAndTagged().grace(Duration.ZERO));
             root.collectGarbage();
             expect("commits after the prune", 1, root.log().count());
             return rate;
         };
+    }
+
+    private void transactSerializably(ConfigRoot root) {
+        if (Stream.of(CommitOptions.class.getMethods())
+                .anyMatch(method -> method.getName().equals("serializable"))) {
+            transact(root.with(CommitOptions.standard().serializable()), 3, 1);
+        } else {
+            transact(root, 1, 1);
+        }
+    }
+
+    /** Makes the commits between two prunes. Each reads some children, and updates the last one. No two threads share a child. */
+    private void transact(ConfigBranch branch, int reads, int threads) {
+        long before = branch.head().commit().sequence();
+        List<CompletableFuture<Void>> running = new ArrayList<>();
+        for (int i = 0; i < threads; i++) {
+            int thread = i;
+            SplittableRandom own = random.split();
+            IntSupplier children = () -> own.nextInt(CHILDREN / threads) * threads + thread;
+            Runnable work = () -> {
+                for (int commit = thread; commit < COMMITS_BETWEEN_PRUNES; commit += threads) {
+                    branch.transactVoid(transaction -> readAndUpdate(transaction, reads, children));
+                }
+            };
+            running.add(CompletableFuture.runAsync(work, task -> new Thread(task).start()));
+        }
+        running.forEach(CompletableFuture::join);
+        expect("new commits", COMMITS_BETWEEN_PRUNES, branch.head().commit().sequence() - before);
+    }
+
+    private void readAndUpdate(ConfigEditor editor, int reads, IntSupplier children) {
+        int child = 0;
+        long changes = 0;
+        for (int read = 0; read < reads; read++) {
+            child = children.getAsInt();
+            changes = editor.get(units.path(child), Unit.class).getChanges();
+        }
+        editor.update(units.path(child), units.unit(child, changes));
     }
 
     private Workload syncedCommits(ConfigRoot root) {

@@ -13,6 +13,9 @@ final class ReleaseComparison {
     private static final List<Row> ROWS = List.of(
             library("commit-memory", "single commits, with an untimed prune after each 50,000"),
             library("commit-rocksdb", "single synced commits"),
+            library("transact-alone", "one read and one update"),
+            library("transact-serializable", "three reads and one update; the release runs the row above"),
+            library("transact-threads", "32 threads on different children"),
             library("bulk-add", "children, added in one commit"),
             library("read", "one child by its path"),
             library("diff", "10 changes"),
