@@ -64,8 +64,9 @@ class IsolationTest extends TreeTestBase {
                 .addLogicalDevices(row(1, 10))
                 .addLogicalDevices(row(2, 20))
                 .build());
-        Stream<String> seen = SCENARIOS.keySet().stream()
-                .filter(name -> SCENARIOS.get(name).test(new Table(root.branch(name, "main"), level)));
+        Stream<String> seen = SCENARIOS.entrySet().stream()
+                .filter(each -> each.getValue().test(new Table(root.branch(each.getKey(), "main"), level)))
+                .map(Map.Entry::getKey);
         assertThat(seen).containsExactlyInAnyOrderElementsOf(level.anomalies);
     }
 
