@@ -173,7 +173,8 @@ public final class Schema {
      * @param <M> the class of the node
      * @param node a message of a tree with this schema
      * @param field the place of the value; {@code [+]} appends an element
-     * @param value the value in the form of {@link FieldValue#value}, a generated enum, or for a Struct a text, number or bool; null
+     * @param value the value in the form of {@link FieldValue#value}, a generated enum, or for a Struct a text, number or bool. An
+     *     unsigned field also takes its value as a {@code Long} (32 bits) or a {@code BigInteger} (64 bits). Null
      *     clears a field, and removes an entry or an element
      * @return the changed node
      * @throws InvalidPathException if a type has no such field, or a list has no such element

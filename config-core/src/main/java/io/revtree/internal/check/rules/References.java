@@ -9,12 +9,12 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.tree.walk.ContainerPath;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.LazyStreams;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.internal.tree.walk.NodeWalk;
+import io.revtree.internal.tree.walk.RefersToPath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ final class References {
 
     static final String RULE = "refers_to";
 
-    private final Map<String, ContainerPath> paths = new TreeMap<>();
+    private final Map<String, RefersToPath> paths = new TreeMap<>();
     private final Set<ChildField> targets = new HashSet<>();
     private final Set<NodeType> targetTypes = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
@@ -49,7 +49,7 @@ final class References {
 
     /** @param declared the value of {@code refers_to} by the full name of each field */
     References(ValueTypes types, Map<String, String> declared) {
-        declared.forEach((field, path) -> paths.put(field, new ContainerPath(path)));
+        declared.forEach((field, path) -> paths.put(field, new RefersToPath(path)));
         this.types = types;
         this.fields = new MarkedFields(types.root(), paths.keySet());
         this.index = new ValueIndex(types.root(), fields, this::term);
@@ -109,8 +109,8 @@ final class References {
         for (MarkedFields.Value value : fields.in(node)) {
             LazyPath target = target(pair.place(), value);
             if (target == null || target.in(tree) == null) {
-                ContainerPath path = path(value.field().getFullName());
-                ContainerPath.Location container = path.from(pair.place());
+                RefersToPath path = path(value.field().getFullName());
+                RefersToPath.Location container = path.from(pair.place());
                 out.accept(finding(
                         pair.place(),
                         node,
@@ -194,7 +194,7 @@ final class References {
     SortedMap<String, String> containers(LazyPath place) {
         SortedMap<String, String> containers = new TreeMap<>();
         for (String field : fields.namesIn(place.type(), true)) {
-            ContainerPath.Location container = path(field).from(place);
+            RefersToPath.Location container = path(field).from(place);
             if (container != null) {
                 containers.put(field, container.toString());
             }
@@ -206,7 +206,7 @@ final class References {
         Node node = Objects.requireNonNull(place.in(tree));
         String target = term(place, value);
         if (target == null) {
-            ContainerPath path = path(value.field().getFullName());
+            RefersToPath path = path(value.field().getFullName());
             target = Objects.requireNonNullElse(path.from(place), path) + "/" + ConfigPath.encode(value.text());
         }
         return new Reference(
@@ -224,7 +224,7 @@ final class References {
         return path(value.field().getFullName()).target(place, value.text());
     }
 
-    private ContainerPath path(String field) {
+    private RefersToPath path(String field) {
         return Objects.requireNonNull(paths.get(field));
     }
 }

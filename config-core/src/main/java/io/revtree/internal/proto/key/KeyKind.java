@@ -39,6 +39,26 @@ public enum KeyKind {
         return this == INT32 || this == INT64 || this == ENUM;
     }
 
+    boolean isUnsigned() {
+        return this == UINT32 || this == UINT64;
+    }
+
+    /**
+     * Returns the unsigned spelling of a value of a field. Java's getters return the upper half of an unsigned type as negative
+     * numbers. Any other text is returned unchanged.
+     */
+    public static String unsignedSpelling(FieldDescriptor field, String text) {
+        Long value = text.startsWith("-") ? decimal(text) : null;
+        if (value == null) {
+            return text;
+        }
+        KeyKind kind = of(field);
+        if (kind == UINT32 && INT32.isInRange(value)) {
+            return Integer.toUnsignedString(value.intValue());
+        }
+        return kind == UINT64 ? Long.toUnsignedString(value) : text;
+    }
+
     /** Returns the number that a text stands for, or null if it is not the one valid form of a number. */
     @Nullable
     Long parse(String text, FieldDescriptor field) {

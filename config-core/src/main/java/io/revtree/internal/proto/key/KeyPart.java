@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** One field of a key. Immutable. */
 final class KeyPart {
 
+    /** The digits of 2<sup>31</sup>. Shorter numbers have one spelling, and need not be parsed to find that out. */
+    private static final int UPPER_HALF_DIGITS_MIN = 10;
+
     final FieldDescriptor field;
     final KeyKind kind;
     final int number;
@@ -83,14 +86,33 @@ final class KeyPart {
         return other == null ? value : Long.valueOf(other);
     }
 
-    /** Returns whether this is an enum in which a value can have several names. */
+    /** Returns whether a value can have several spellings: an unsigned number, or an enum value with several names. */
     boolean hasAliases() {
         return kind == KeyKind.ENUM
-                && (!otherNames.isEmpty() || field.getEnumType().getOptions().getAllowAlias());
+                ? !otherNames.isEmpty() || field.getEnumType().getOptions().getAllowAlias()
+                : kind.isUnsigned();
+    }
+
+    /** Returns all spellings of the value that the tree spells in one way. */
+    List<String> spellings(String text) {
+        if (kind == KeyKind.ENUM) {
+            return names(text);
+        }
+        String signed = signedSpelling(text);
+        return signed.equals(text) ? List.of(text) : List.of(text, signed);
+    }
+
+    /** Returns an unsigned number as Java's getters return it, and any other text unchanged. */
+    String signedSpelling(String text) {
+        Long value = kind.isUnsigned() && text.length() >= UPPER_HALF_DIGITS_MIN ? kind.parse(text, field) : null;
+        if (value == null) {
+            return text;
+        }
+        return Long.toString(kind == KeyKind.UINT32 ? value.intValue() : value.longValue());
     }
 
     /** Returns all names of the enum value with a name; the text itself if it is the number of a nameless value. */
-    List<String> names(String text) {
+    private List<String> names(String text) {
         EnumValueDescriptor value = field.getEnumType().findValueByName(text);
         if (value == null) {
             return List.of(text);

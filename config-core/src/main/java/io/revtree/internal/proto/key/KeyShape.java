@@ -27,7 +27,7 @@ public final class KeyShape {
 
     private final KeyPart[] parts;
 
-    /** True if an enum value in the key can have several names. */
+    /** True if a part of the key can have several spellings. */
     private final boolean hasAliases;
 
     private KeyShape(List<KeyPart> parts) {
@@ -115,16 +115,28 @@ public final class KeyShape {
      * @throws InvalidPathException for a bad escape
      */
     public @Nullable Key parse(String segment) {
+        return parse(segment, true);
+    }
+
+    /**
+     * Does the same as {@link #parse} for a segment in a stored reference. It cannot spell an unsigned number as a negative one,
+     * because programs of earlier releases resolve it too.
+     */
+    public @Nullable Key parseReference(String segment) {
+        return parse(segment, false);
+    }
+
+    private @Nullable Key parse(String segment, boolean takesSigned) {
         if (isPosition()) {
             return position(segment);
         }
         if (parts.length == 1) {
-            return segment.indexOf(',') >= 0 ? null : parse(new String[] {segment}, segment);
+            return segment.indexOf(',') >= 0 ? null : parse(new String[] {segment}, segment, takesSigned);
         }
-        return parse(segment.split(",", -1), segment);
+        return parse(segment.split(",", -1), segment, takesSigned);
     }
 
-    private @Nullable Key parse(String[] texts, String segment) {
+    private @Nullable Key parse(String[] texts, String segment, boolean takesSigned) {
         if (texts.length != parts.length) {
             return null;
         }
@@ -138,7 +150,7 @@ public final class KeyShape {
                 byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
                 key.string(utf8, 0, utf8.length, i == parts.length - 1);
             } else {
-                Long number = parts[i].parse(text);
+                Long number = parts[i].parse(takesSigned ? KeyKind.unsignedSpelling(parts[i].field, text) : text);
                 if (number == null) {
                     return null;
                 }
@@ -222,7 +234,7 @@ public final class KeyShape {
 
     /**
      * Returns all texts that stand for one key in a path. There are several if an enum value in the key has several
-     * names.
+     * names, or an unsigned number is negative in Java.
      *
      * @param segment the key as {@link #format} writes it
      */
@@ -230,10 +242,13 @@ public final class KeyShape {
         if (!hasAliases) {
             return List.of(segment);
         }
-        String[] texts = parts.length == 1 ? new String[] {segment} : segment.split(",", -1);
+        if (parts.length == 1) {
+            return parts[0].spellings(segment);
+        }
+        String[] texts = segment.split(",", -1);
         List<String> spellings = List.of("");
         for (int i = 0; i < parts.length; i++) {
-            List<String> names = parts[i].kind == KeyKind.ENUM ? parts[i].names(texts[i]) : List.of(texts[i]);
+            List<String> names = parts[i].spellings(texts[i]);
             String comma = i == 0 ? "" : ",";
             spellings = spellings.stream()
                     .flatMap(start -> names.stream().map(name -> start + comma + name))

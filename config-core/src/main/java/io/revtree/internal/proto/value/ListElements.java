@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.InvalidPathException;
 import io.revtree.SecretException;
+import io.revtree.internal.proto.key.KeyKind;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
@@ -107,7 +108,7 @@ final class ListElements extends Parts {
         boolean isKnown = false;
         for (NestedValue element : all()) {
             try {
-                if (textOrDefault(element.at(field)).equals(match.value())) {
+                if (hasText(element.at(field), match.value())) {
                     found.add(element);
                 }
                 isKnown = true;
@@ -128,6 +129,11 @@ final class ListElements extends Parts {
                         : "has " + found.size() + " elements" + wanted + "; name one by its position, such as ["
                                 + found.get(0).position() + "] or ["
                                 + found.get(1).position() + "]");
+    }
+
+    private boolean hasText(NestedValue value, String wanted) {
+        FieldDescriptor field = value.field();
+        return textOrDefault(value).equals(field == null ? wanted : KeyKind.unsignedSpelling(field, wanted));
     }
 
     /** Refuses a selector with the plain value of a secret. It would match no sealed text, and that error repeats the value. */

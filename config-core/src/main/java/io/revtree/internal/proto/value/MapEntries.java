@@ -5,6 +5,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.revtree.FieldPath;
 import io.revtree.internal.proto.json.FieldValues;
+import io.revtree.internal.proto.key.KeyKind;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
@@ -103,7 +104,7 @@ final class MapEntries extends Parts {
     }
 
     private Object keyValue(String key) {
-        Object value = FieldValues.keyOf(map, key);
+        Object value = FieldValues.keyOf(map, KeyKind.unsignedSpelling(keyField, key));
         if (value == null) {
             throw whole.refusal("has keys of type " + keyField.getType().name().toLowerCase(Locale.ROOT) + ", and "
                     + key + " is not one; to go on into an entry, write its key in brackets");

@@ -10,9 +10,9 @@ import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.tree.walk.ContainerPath;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodeWalk;
+import io.revtree.internal.tree.walk.RefersToPath;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +45,7 @@ public final class EffectiveTree {
     }
 
     /** The children that lead to the heirs of the change since an earlier state. */
-    private record Concerned(WeakReference<EffectiveTree> since, Map<ContainerPath.Location, SortedSet<Key>> keys) {}
+    private record Concerned(WeakReference<EffectiveTree> since, Map<RefersToPath.Location, SortedSet<Key>> keys) {}
 
     final Layering layering;
     final Tree stored;
@@ -87,7 +87,7 @@ public final class EffectiveTree {
                 isShared &= !referred.container().isBelowNode();
             }
         }
-        key.add(isShared ? new ContainerPath.Location(place.parent(), place.field()) : place);
+        key.add(isShared ? new RefersToPath.Location(place.parent(), place.field()) : place);
         return new EffectiveNode(
                 layering,
                 place,
@@ -180,12 +180,12 @@ public final class EffectiveTree {
                             && other.tree.layering == tree.layering
                             && other.tree.passing.equals(tree.passing)
                     ? tree.concernedSince(other.tree)
-                            .getOrDefault(new ContainerPath.Location(owner, field), Collections.emptySortedSet())
+                            .getOrDefault(new RefersToPath.Location(owner, field), Collections.emptySortedSet())
                     : null;
         }
     }
 
-    private Map<ContainerPath.Location, SortedSet<Key>> concernedSince(EffectiveTree earlier) {
+    private Map<RefersToPath.Location, SortedSet<Key>> concernedSince(EffectiveTree earlier) {
         Concerned known = concerned;
         if (known == null || !known.since.refersTo(earlier)) {
             known = new Concerned(new WeakReference<>(earlier), new HashMap<>());
@@ -195,7 +195,7 @@ public final class EffectiveTree {
                         child = child.parent().member()) {
                     known.keys
                             .computeIfAbsent(
-                                    new ContainerPath.Location(child.parent(), child.field()), first -> new TreeSet<>())
+                                    new RefersToPath.Location(child.parent(), child.field()), first -> new TreeSet<>())
                             .add(child.key());
                 }
             }

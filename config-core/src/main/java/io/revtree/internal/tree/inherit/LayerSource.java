@@ -3,9 +3,9 @@ package io.revtree.internal.tree.inherit;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.proto.wire.WireCursor;
-import io.revtree.internal.tree.walk.ContainerPath;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
+import io.revtree.internal.tree.walk.RefersToPath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ sealed interface LayerSource {
     }
 
     /** The nodes that a field refers to. */
-    record Referred(FieldDescriptor field, ContainerPath container) implements LayerSource {
+    record Referred(FieldDescriptor field, RefersToPath container) implements LayerSource {
         @Override
         public void layers(LazyPath heir, EncodedFields own, Consumer<LazyPath> out) {
             for (String key : keys(heir.type(), own.get(field.getNumber()).toByteArray())) {

@@ -19,10 +19,10 @@ import io.revtree.internal.proto.wire.Canonical;
 import io.revtree.internal.tree.node.Node;
 import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.tree.walk.ContainerPath;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.MarkedFields;
 import io.revtree.internal.tree.walk.NodeWalk;
+import io.revtree.internal.tree.walk.RefersToPath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -126,8 +126,8 @@ public final class Layering {
             }
         }
         FieldDescriptor field = heir.descriptor().findFieldByName(name);
-        ContainerPath path =
-                new ContainerPath(Objects.requireNonNull(schema.references().get(field.getFullName())));
+        RefersToPath path =
+                new RefersToPath(Objects.requireNonNull(schema.references().get(field.getFullName())));
         referred.addAll(path.targets(heir, all, problemOfRules -> {}));
         passed.getOrDefault(heir, new HashSet<>()).add(field.getNumber());
         return new LayerSource.Referred(field, path);

@@ -135,7 +135,8 @@ class KeyShapeTest {
         }
         assertThat(ID.parse("a,b")).isNull();
         assertThat(ID.parse("half \uD800")).isNull();
-        assertThat(SERIAL.parse("-1")).isNull();
+        assertThat(SERIAL.parse("-1")).isNotNull().isEqualTo(SERIAL.parseReference("18446744073709551615"));
+        assertThat(SERIAL.parseReference("-1")).isNull();
         assertThat(ON.parse("True")).isNull();
         assertThat(KeyShape.POSITION.parse("-1")).isNull();
         assertThat(KeyShape.POSITION.parse("00")).isNull();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The value of {@code refers_to}: the path of a container with keys, from the root or from the node that has the
  * reference. Each {@code ..} takes one segment off the path of that node. Immutable.
  */
-public final class ContainerPath {
+public final class RefersToPath {
 
     /** A node, or one of its containers if the field is not null. */
     public record Location(LazyPath node, @Nullable ChildField container) {
@@ -32,7 +32,7 @@ public final class ContainerPath {
     private final List<String> down;
     private final int up;
 
-    public ContainerPath(String text) {
+    public RefersToPath(String text) {
         this.text = text;
         this.isAbsolute = text.startsWith("/");
         List<String> segments = List.of(text.substring(isAbsolute ? 1 : 0).split("/", -1));
@@ -104,7 +104,7 @@ public final class ContainerPath {
     /** Returns the key for a segment of a path; null if no child of the container can have it. */
     private static @Nullable Key key(ChildField container, String segment) {
         try {
-            return container.key().parse(segment);
+            return container.key().parseReference(segment);
         } catch (InvalidPathException badEscape) {
             return null;
         }
