@@ -212,6 +212,18 @@ public class ConfigBranch extends TreeEditor {
     }
 
     /**
+     * Returns a proxy for a part of this branch, as {@link #proxy(String)} does.
+     *
+     * @param node the path of the node
+     * @return the proxy, to be closed after use
+     * @throws NodeNotFoundException if there is no such node
+     * @throws ExclusiveProxyException if an exclusive proxy of the node is open
+     */
+    public ConfigProxy proxy(NodePath<?> node) {
+        return proxy(CheckedPath.text(this, node.segments));
+    }
+
+    /**
      * Returns a proxy for the part of this branch that begins at a node. The node must exist; an unset single child
      * counts as existing.
      *
@@ -488,7 +500,7 @@ public class ConfigBranch extends TreeEditor {
      * {@link #watch(String, ConfigListener)} would have reported, in reverse. The stream is lazy, and reads each commit
      * of {@link #log()}.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @return a {@link Committed} for each commit that changed something there, or a {@link Skipped} where commits
      *     before it were pruned; never a {@link Resync}. Close the stream if it is not read to the end
      */
@@ -722,7 +734,7 @@ public class ConfigBranch extends TreeEditor {
      * starts after the newest state that this process knows. Events come in the order of commits, each exactly once.
      * docs/guides/watching.md has the rules.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @param listener called in a thread of the root's executor
      * @return ends the watch. No call begins after it was closed. Closing waits for a call that is running in another
      *     thread, up to the builder's {@code hookTimeout}
@@ -737,7 +749,7 @@ public class ConfigBranch extends TreeEditor {
      * was restarted continues where it stopped. If the commit no longer exists, the branch no longer descends from it
      * along first parents, or commits after it were pruned, the first event is a {@link Resync}.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @param from the last commit that the listener knows: {@link ConfigEvent#upTo} of its last event
      * @param listener called in a thread of the root's executor
      * @return ends the watch, as for {@link #watch(String, ConfigListener)}
@@ -751,13 +763,55 @@ public class ConfigBranch extends TreeEditor {
      * Calls a listener as {@link #watch(String, ConfigListener)} does, with the whole state first: the first event is a
      * {@link Resync} with the newest state that this process knows. Every later event is newer, with no gap.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @param listener called in a thread of the root's executor
      * @return ends the watch, as for {@link #watch(String, ConfigListener)}
      */
     public Registration watchState(String pattern, ConfigListener listener) {
         checkOpen();
         return watches.fromState(branch, PathPattern.parse(fromRoot(pattern)), news -> listener.changed(event(news)));
+    }
+
+    /**
+     * Calls a listener with the typed changes of each commit, as {@link #watch(String, ConfigListener)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes a path, or a pattern such as {@link ContainerPath#each}
+     * @param listener called in a thread of the root's executor
+     * @return ends the watch
+     * @throws InvalidPathException if the nodes lie within an element of a container without keys
+     */
+    public <M extends Message> Registration watch(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
+        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
+        return watch(typed.pattern(), typed);
+    }
+
+    /**
+     * Calls a listener with typed changes, starting after a given commit, as {@link #watch(String, CommitId, ConfigListener)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
+     * @param from the last commit that the listener knows
+     * @param listener called in a thread of the root's executor
+     * @return ends the watch
+     */
+    public <M extends Message> Registration watch(
+            NodePattern<M> nodes, CommitId from, Consumer<TypedEvent<M>> listener) {
+        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
+        return watch(typed.pattern(), from, typed);
+    }
+
+    /**
+     * Calls a listener with all matching nodes first, and then with typed changes, as {@link #watchState(String, ConfigListener)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
+     * @param listener called in a thread of the root's executor
+     * @return ends the watch
+     */
+    public <M extends Message> Registration watchState(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
+        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
+        return watchState(typed.pattern(), typed);
     }
 
     /**
@@ -775,7 +829,7 @@ public class ConfigBranch extends TreeEditor {
     /**
      * Checks that a path or a pattern can match a node, now or later. A watch of one that cannot would wait forever.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
      * @throws InvalidPathException if the pattern is malformed
      */

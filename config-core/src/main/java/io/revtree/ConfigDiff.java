@@ -347,7 +347,7 @@ public final class ConfigDiff {
      * Returns the changes of nodes that match a pattern. The cost follows what can match. A container without keys
      * changes as a whole, so its change is included if the pattern matches nodes in it.
      *
-     * @param pattern a path with wildcards, as for {@link ConfigView#find}
+     * @param pattern a path with wildcards, as for {@link ConfigView#find(String)}
      * @return the matching changes, in the order of {@link #changes()}
      * @throws InvalidPathException if the pattern is malformed
      */

@@ -102,7 +102,7 @@ public interface ConfigEditor extends ConfigView {
 
     /**
      * Inserts a node, or replaces it with everything below it, so that children which the message lacks are removed.
-     * {@link #edit} and {@link #update(String, Message)} keep the children. Parts that are equal stay untouched.
+     * {@link #edit(String, Class, UnaryOperator) edit} and {@link #update(String, Message)} keep the children. Parts that are equal stay untouched.
      *
      * @param path the path of the node
      * @param message the node with all its children
@@ -119,6 +119,81 @@ public interface ConfigEditor extends ConfigView {
      * @throws NotAContainerException for the root and for single children
      */
     void remove(String path);
+
+    /**
+     * Replaces the own fields of a node, as {@link #update(String, Message)} does. Its children stay.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param message the new fields, without children
+     * @throws NodeNotFoundException if there is no such node
+     * @throws KeyChangeException if the message has another key than the node
+     */
+    default <M extends Message> void update(NodePath<M> node, M message) {
+        update(CheckedPath.text(this, node.segments), message);
+    }
+
+    /**
+     * Changes the own fields of a node by a function of what they are, as {@link #edit(String, Class, UnaryOperator)} does. Its
+     * children stay, and no change of others is lost.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param change gets the own fields, and returns the new ones; may be called several times
+     * @return the message that was written
+     * @throws NodeNotFoundException if there is no such node
+     * @throws KeyChangeException if the new message has another key
+     */
+    default <M extends Message> M edit(NodePath<M> node, UnaryOperator<M> change) {
+        return edit(CheckedPath.text(this, node.segments), node.type(), change);
+    }
+
+    /**
+     * Sets one value in the own fields of a node, as {@link #setField(String, String, Object)} does.
+     *
+     * @param node the path of the node
+     * @param field a {@link FieldPath}
+     * @param value the value as {@link Schema#with} takes it; null clears the field
+     * @throws NodeNotFoundException if there is no such node
+     */
+    default void setField(NodePath<?> node, String field, @Nullable Object value) {
+        setField(CheckedPath.text(this, node.segments), field, value);
+    }
+
+    /**
+     * Adds a child to a container, as {@link #add(String, Message)} does.
+     *
+     * @param <M> the type of the children
+     * @param container the path of the container
+     * @param message the new child, with any children of its own
+     * @throws DuplicateKeyException if there is a child with this key
+     */
+    default <M extends Message> void add(ContainerPath<M> container, M message) {
+        add(CheckedPath.text(this, container.segments), message);
+    }
+
+    /**
+     * Inserts a node, or replaces it with everything below it, as {@link #put} does. Children that the message lacks are removed.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @param message the node with all its children, such as a changed result of {@link #getDeep(NodePath)}
+     * @throws KeyChangeException if the message has another key than the path
+     */
+    default <M extends Message> void replaceSubtree(NodePath<M> node, M message) {
+        put(CheckedPath.text(this, node.segments), message);
+    }
+
+    /**
+     * Removes a child of a container with everything below it.
+     *
+     * @param node the path of the child
+     * @throws NodeNotFoundException if there is no such child
+     * @throws NotAContainerException for the root and for single children
+     */
+    default void remove(NodePath<?> node) {
+        remove(CheckedPath.text(this, node.segments));
+    }
 
     /**
      * Returns an editor of the same tree that refuses to change READ_ONLY fields of existing nodes. Adding and removing

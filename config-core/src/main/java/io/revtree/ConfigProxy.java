@@ -200,7 +200,7 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
 
     /**
      * Calls a listener as {@link #watch(String, ConfigListener)} does, with the whole state first; see
-     * {@link ConfigBranch#watchState}. The snapshot in the first event is that of the whole tree.
+     * {@link ConfigBranch#watchState(String, ConfigListener)}. The snapshot in the first event is that of the whole tree.
      *
      * @param pattern a path with wildcards, relative to this node
      * @param listener called in a thread of the root's executor
@@ -208,6 +208,48 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
      */
     public Registration watchState(String pattern, ConfigListener listener) {
         return register(() -> branch.watchState(fromRoot(pattern), listener));
+    }
+
+    /**
+     * Calls a listener with the typed changes of each commit, as {@link #watch(String, ConfigListener)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes a path, or a pattern such as {@link ContainerPath#each}, relative to this node
+     * @param listener called in a thread of the root's executor
+     * @return ends the watch, which closing the proxy does too
+     * @throws InvalidPathException if the nodes lie within an element of a container without keys
+     */
+    public <M extends Message> Registration watch(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
+        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
+        return watch(typed.pattern(), typed);
+    }
+
+    /**
+     * Calls a listener with typed changes, starting after a given commit, as {@link #watch(String, CommitId, ConfigListener)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
+     * @param from the last commit that the listener knows
+     * @param listener called in a thread of the root's executor
+     * @return ends the watch, which closing the proxy does too
+     */
+    public <M extends Message> Registration watch(
+            NodePattern<M> nodes, CommitId from, Consumer<TypedEvent<M>> listener) {
+        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
+        return watch(typed.pattern(), from, typed);
+    }
+
+    /**
+     * Calls a listener with all matching nodes first, and then with typed changes, as {@link #watchState(String, ConfigListener)} does.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes a path or a pattern, as for {@link #watch(NodePattern, Consumer)}
+     * @param listener called in a thread of the root's executor
+     * @return ends the watch, which closing the proxy does too
+     */
+    public <M extends Message> Registration watchState(NodePattern<M> nodes, Consumer<TypedEvent<M>> listener) {
+        TypedListener<M> typed = new TypedListener<>(this, nodes, listener);
+        return watchState(typed.pattern(), typed);
     }
 
     private ConfigPath hookable() {

@@ -151,7 +151,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * Returns the nodes that patterns match. The names are those of this state's schema, or else of the newest schema in its log
      * that has them.
      *
-     * @param patterns patterns as for {@link #find}
+     * @param patterns patterns as for {@link #find(String)}
      * @return the region
      * @throws ConfigException if a pattern is malformed, or can match no node
      */
@@ -223,7 +223,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
     /**
      * Checks that a path or a pattern can match a node by the schema of this state.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
      * @throws InvalidPathException if the pattern is malformed
      */
@@ -234,7 +234,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
     /**
      * Returns the types of the nodes that a pattern can match by the schema of this state.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @return the types, those nearest to the root first
      * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
      * @throws InvalidPathException if the pattern is malformed
@@ -244,10 +244,10 @@ public final class ConfigSnapshot extends AbstractConfigView {
     }
 
     /**
-     * Continues a {@link #find}. The nodes before the given path are not read, so a search in pages costs no more than one
+     * Continues a {@link #find(String)}. The nodes before the given path are not read, so a search in pages costs no more than one
      * in a piece.
      *
-     * @param pattern a path with wildcards, as for {@link #find}
+     * @param pattern a path with wildcards, as for {@link #find(String)}
      * @param after the path of the last node that the caller has; there need not be a node
      * @return the matching nodes that follow it; the stream is lazy
      * @throws NodeNotFoundException if the schema does not have the path

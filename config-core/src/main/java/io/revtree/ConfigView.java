@@ -2,16 +2,18 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read access to a tree. {@link ConfigPath} describes the syntax of paths.
+ * Read access to a tree, by {@linkplain ContainerPath typed paths} or by strings. {@link ConfigPath} describes the syntax of these.
  *
  * <p>Messages are of the generated classes that the root was opened with, otherwise {@code DynamicMessage}. The
  * children of a keyed container come in key order: integers by value, strings by unsigned UTF-8 bytes, composite keys
  * by their parts. An unset single child reads as its default instance, but reads with depth leave it out;
- * {@link #exists} tells whether it is set.
+ * {@link #exists(String) exists} tells whether it is set.
  *
  * <p>Streams are lazy and show the state of the moment in which they were created. Close a stream that is not read to
  * its end.
@@ -222,7 +224,7 @@ public interface ConfigView {
 
     /**
      * Streams the keys of all children of a container, written as in a path. A container without keys has positions
-     * instead.
+     * instead. The keys are encoded already, so append them to a path as they are; {@link #find(NodePattern)} returns typed paths.
      *
      * @param container the path of the container
      * @return the keys; close the stream if it is not read to the end
@@ -276,4 +278,112 @@ public interface ConfigView {
      * @throws InvalidPathException if the pattern is malformed
      */
     Stream<FoundNode> find(String pattern);
+
+    // Typed paths
+
+    /**
+     * Returns a node without its children.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @return the node's own fields
+     * @throws NodeNotFoundException if there is no such node
+     */
+    default <M extends Message> M get(NodePath<M> node) {
+        return get(CheckedPath.text(this, node.segments), node.type());
+    }
+
+    /**
+     * Returns a node with everything below it.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @return the whole subtree in one message
+     * @throws NodeNotFoundException if there is no such node
+     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     */
+    default <M extends Message> M getDeep(NodePath<M> node) {
+        return getDeep(CheckedPath.text(this, node.segments), node.type());
+    }
+
+    /**
+     * Returns a node without its children, if it exists. An unset single child does not exist.
+     *
+     * @param <M> the type of the node
+     * @param node the path of the node
+     * @return the node's own fields, or empty
+     */
+    default <M extends Message> Optional<M> getIfPresent(NodePath<M> node) {
+        return Optional.ofNullable(getIfPresent(CheckedPath.text(this, node.segments), node.type()));
+    }
+
+    /**
+     * Returns whether a node exists.
+     *
+     * @param node the path of the node
+     * @return false also for an unset single child
+     */
+    default boolean exists(NodePath<?> node) {
+        return exists(CheckedPath.text(this, node.segments));
+    }
+
+    /**
+     * Returns all children of a container, without the children below them.
+     *
+     * @param <M> the type of the children
+     * @param container the path of the container
+     * @return the own fields of each child
+     * @throws LimitExceededException if the result is larger than {@link #READ_BYTES_MAX}
+     */
+    default <M extends Message> List<M> list(ContainerPath<M> container) {
+        return list(CheckedPath.text(this, container.segments), container.segments.type());
+    }
+
+    /**
+     * Returns one page of the children of a container, without the children below them.
+     *
+     * @param <M> the type of the children
+     * @param container the path of the container
+     * @param page where the page begins, and its size
+     * @return the own fields of each child on the page
+     */
+    default <M extends Message> List<M> list(ContainerPath<M> container, PageRequest page) {
+        return list(CheckedPath.text(this, container.segments), page, container.segments.type());
+    }
+
+    /**
+     * Streams the children of a container of any size, without the children below them.
+     *
+     * @param <M> the type of the children
+     * @param container the path of the container
+     * @return the own fields of each child; close the stream if it is not read to the end
+     */
+    default <M extends Message> Stream<M> stream(ContainerPath<M> container) {
+        return stream(CheckedPath.text(this, container.segments), container.segments.type());
+    }
+
+    /**
+     * Returns the number of children of a container.
+     *
+     * @param container the path of the container
+     * @return how many children there are
+     */
+    default long count(ContainerPath<?> container) {
+        return count(CheckedPath.text(this, container.segments));
+    }
+
+    /**
+     * Finds all nodes that match a typed pattern, with their paths.
+     *
+     * @param <M> the type of the nodes
+     * @param nodes the pattern, such as {@link ContainerPath#each}
+     * @return the path and the own fields of each node; close the stream if it is not read to the end
+     */
+    default <M extends Message> Stream<Map.Entry<NodePath<M>, M>> find(NodePattern<M> nodes) {
+        CheckedPath<M> pattern = CheckedPath.of(this, nodes.segments);
+        return find(pattern.toString())
+                .map(node -> Map.entry(
+                        pattern.pathOf(ConfigPath.parse(node.path())),
+                        nodes.type().cast(node.message())));
+    }
 }

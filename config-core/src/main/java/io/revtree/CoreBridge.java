@@ -38,6 +38,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public String checked(ConfigView view, NodePattern<?> pattern) {
+        return CheckedPath.text(view, pattern.segments);
+    }
+
+    @Override
     public Schema stored(TreeSchema schema) {
         return Schema.ofStored(schema);
     }

@@ -57,6 +57,17 @@ public record PageRequest(@Nullable String after, int limit, String beginning) {
     }
 
     /**
+     * Returns a request for the page after a child.
+     *
+     * @param child the last child of the page before, which need not exist any more
+     * @param limit greatest number of children on the page, 1 to 100,000
+     * @return the request
+     */
+    public static PageRequest after(NodePath<?> child, int limit) {
+        return after(child.lastSegment(), limit);
+    }
+
+    /**
      * Returns this request for the children alone whose keys begin with a text. Keys that begin with a string are found
      * without reading the others.
      *

@@ -97,7 +97,7 @@ public final class ProposedCommit {
      * container without keys changes as a whole, so all its matching nodes are included. The first commit adds the
      * root. Removed nodes are in {@link #diff} alone.
      *
-     * @param pattern a path with wildcards, as for {@link ConfigView#find}
+     * @param pattern a path with wildcards, as for {@link ConfigView#find(String)}
      * @return the nodes with their own fields
      * @throws InvalidPathException if the pattern is malformed
      */

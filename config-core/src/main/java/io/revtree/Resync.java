@@ -6,7 +6,7 @@ package io.revtree;
  * continues from is gone or no longer an ancestor of the head. It also replaces commits that were pruned before the
  * listener received them.
  *
- * @param snapshot the whole tree, not only matching nodes; {@link ConfigSnapshot#find} selects these
+ * @param snapshot the whole tree, not only matching nodes; {@link ConfigSnapshot#find(String)} selects these
  */
 public record Resync(ConfigSnapshot snapshot) implements ConfigEvent {
 

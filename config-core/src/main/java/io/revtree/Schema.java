@@ -200,7 +200,7 @@ public final class Schema {
     /**
      * Returns the types of the nodes that a pattern can match.
      *
-     * @param pattern a path with wildcards, as for {@link ConfigSnapshot#find}
+     * @param pattern a path with wildcards, as for {@link ConfigSnapshot#find(String)}
      * @return the types, those nearest to the root first
      * @throws NodeNotFoundException if the schema has nothing that matches; the message says what is near
      * @throws InvalidPathException if the pattern is malformed

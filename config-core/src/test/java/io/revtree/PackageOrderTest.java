@@ -84,6 +84,7 @@ class PackageOrderTest {
             "front door");
 
     private static final Set<String> FRONT_DOOR = Set.of(
+            "CheckedPath",
             "CommitCheck",
             "CommitGuard",
             "CommitOptions",
@@ -115,6 +116,8 @@ class PackageOrderTest {
             "Skipped",
             "StartupMigrations",
             "TreeEditor",
+            "TypedEvent",
+            "TypedListener",
             "AbstractConfigView");
 
     /** Classes of {@code io.revtree} that stand beside the cipher which they use. */
@@ -153,6 +156,11 @@ class PackageOrderTest {
         return FRONT_DOOR.contains(outer.getSimpleName()) ? "front door" : "values and faults";
     }
 
+    /** The default methods for typed paths belong to the front door. Lower layers only hand out their interfaces. */
+    private static boolean isCheckOfTypedPath(JavaClass type, JavaClass target) {
+        return type.isInterface() && type.isAssignableTo(ConfigView.class) && target.isEquivalentTo(CheckedPath.class);
+    }
+
     @Test
     void everyPackageIsListed() {
         assertThat(CLASSES.stream().filter(PackageOrderTest::ofCore))
@@ -169,7 +177,9 @@ class PackageOrderTest {
             }
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 JavaClass target = dependency.getTargetClass().getBaseComponentType();
-                if (ofCore(target) && ORDER.indexOf(layer(target)) > ORDER.indexOf(layer(type))) {
+                if (ofCore(target)
+                        && ORDER.indexOf(layer(target)) > ORDER.indexOf(layer(type))
+                        && !isCheckOfTypedPath(type, target)) {
                     upwards.add(type.getName() + " (" + layer(type) + ") uses " + target.getName() + " ("
                             + layer(target) + ")");
                 }

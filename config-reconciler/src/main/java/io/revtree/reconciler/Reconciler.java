@@ -2,6 +2,7 @@ package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
+import io.revtree.NodePattern;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.call.AgentSettings;
 import io.revtree.internal.workflow.call.CallLimits;
@@ -54,6 +55,19 @@ public final class Reconciler implements AutoCloseable {
      */
     public static <M extends Message> Builder<M> builder(ConfigRoot root, String name, String pattern, Class<M> type) {
         return new Builder<>(root, name, pattern, type);
+    }
+
+    /**
+     * Begins to describe a reconciler whose targets match a typed pattern.
+     *
+     * @param <M> the type of the targets
+     * @param root the tree, which must have format version 2; close the reconciler before it
+     * @param name the name under which its records are kept: up to 64 letters, digits, dots, hyphens and underscores
+     * @param targets the nodes that are its targets, such as {@link io.revtree.ContainerPath#each}
+     * @return the builder
+     */
+    public static <M extends Message> Builder<M> builder(ConfigRoot root, String name, NodePattern<M> targets) {
+        return builder(root, name, Bridge.CORE.checked(root, targets), targets.type());
     }
 
     /**

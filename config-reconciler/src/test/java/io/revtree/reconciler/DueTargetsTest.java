@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigView;
+import io.revtree.ContainerPath;
 import io.revtree.NodeNotFoundException;
+import io.revtree.NodePath;
 import io.revtree.Retention;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Port;
@@ -134,6 +136,23 @@ class DueTargetsTest extends Campuses {
         assertThat(arrived(root)).containsExactly("s2", "s5", "s8");
         root.add("/sites/a/spare_ports", Port.getDefaultInstance());
         assertThat(arrived(root)).containsExactly("s9");
+    }
+
+    @Test
+    void aTypedReadIsCheckedAndCountsAsItsStringDoes() {
+        ContainerPath<Profile> profiles = ContainerPath.of("/profiles", Profile.class);
+        NodePath<Profile> mistyped = NodePath.of("/profils/guest", Profile.class);
+        ConfigRoot root = create(1);
+        start(push(root), target -> {
+            assertThatThrownBy(() -> target.view().exists(mistyped)).isInstanceOf(NodeNotFoundException.class);
+            target.view().exists(profiles.child("guest"));
+        });
+        assertThat(arrived(root)).containsExactly("s0");
+
+        root.put("/profiles/lab", profile("lab", 9000));
+        assertThat(arrived(root)).isEmpty();
+        root.add(profiles, profile("guest", 9000));
+        assertThat(arrived(root)).containsExactly("s0");
     }
 
     @Test

@@ -13,7 +13,9 @@ import io.revtree.ConfigDiff;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
+import io.revtree.ConfigView;
 import io.revtree.FieldPath;
+import io.revtree.NodePattern;
 import io.revtree.PreparedCommit;
 import io.revtree.Region;
 import io.revtree.Schema;
@@ -71,6 +73,9 @@ public interface Bridge {
 
     /** Returns a schema as the core has compiled it, for the other classes of this package. */
     TreeSchema compiled(Schema schema);
+
+    /** Checks a typed pattern against the schema of a view, and returns it for the methods that take a string. */
+    String checked(ConfigView view, NodePattern<?> pattern);
 
     /** Returns the public form of a stored schema, for the other classes of this package. */
     Schema stored(TreeSchema schema);

@@ -111,6 +111,12 @@ final class KeyPart {
         return Long.toString(kind == KeyKind.UINT32 ? value.intValue() : value.longValue());
     }
 
+    /** Returns the name of an enum value that is given by its number, and any other text unchanged. */
+    String enumName(String text) {
+        Long number = kind == KeyKind.ENUM ? KeyKind.INT32.parse(text, field) : null;
+        return number == null ? text : kind.format(number, field);
+    }
+
     /** Returns all names of the enum value with a name; the text itself if it is the number of a nameless value. */
     private List<String> names(String text) {
         EnumValueDescriptor value = field.getEnumType().findValueByName(text);

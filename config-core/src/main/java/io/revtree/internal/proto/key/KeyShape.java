@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -255,6 +256,25 @@ public final class KeyShape {
                     .toList();
         }
         return spellings;
+    }
+
+    /** Returns a segment with names for the enum values that it gives by number. */
+    public String withEnumNames(String segment) {
+        return respelled(segment, KeyPart::enumName);
+    }
+
+    /** Returns a segment with its unsigned numbers as Java's getters return them. */
+    public String withSignedNumbers(String segment) {
+        return respelled(segment, KeyPart::signedSpelling);
+    }
+
+    private String respelled(String segment, BiFunction<KeyPart, String, String> spelling) {
+        String[] texts = segment.split(",", -1);
+        if (texts.length != parts.length) {
+            return segment;
+        }
+        Arrays.setAll(texts, i -> spelling.apply(parts[i], texts[i]));
+        return String.join(",", texts);
     }
 
     /** Returns a description of valid keys in a path, for messages. */

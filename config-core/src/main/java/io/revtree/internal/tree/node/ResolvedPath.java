@@ -74,6 +74,15 @@ public final class ResolvedPath {
         return new ResolvedPath(path, root, fields, keys, length, null);
     }
 
+    /** Returns a child field of a type; throws NodeNotFoundException if it has none with this name. */
+    public static ChildField field(NodeType type, String name, ConfigPath path) {
+        ChildField field = type.child(name);
+        if (field == null) {
+            throw unknown(path, type, name, false);
+        }
+        return field;
+    }
+
     /** Parses the key of a child; throws InvalidPathException if no child of the field can have it. */
     public static Key key(ChildField field, String segment, ConfigPath path) {
         Key key = field.key().parse(segment);

@@ -5,6 +5,7 @@ import io.revtree.ConfigView;
 import io.revtree.FieldValue;
 import io.revtree.FoundNode;
 import io.revtree.PageRequest;
+import io.revtree.internal.bridge.WrappingView;
 import io.revtree.internal.workflow.due.Read;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A view that reports each read before it is made, so also one that fails. A page or a stream counts as its whole container, and a
  * field as its node. Thread-safe.
  */
-final class RecordingView implements ConfigView {
+final class RecordingView implements WrappingView {
 
     private final ConfigView view;
     private final Consumer<Read> reads;
@@ -23,6 +24,11 @@ final class RecordingView implements ConfigView {
     RecordingView(ConfigView view, Consumer<Read> reads) {
         this.view = view;
         this.reads = reads;
+    }
+
+    @Override
+    public ConfigView wrapped() {
+        return view;
     }
 
     private ConfigView after(Read read) {

@@ -1,0 +1,167 @@
+package io.revtree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Message;
+import io.revtree.sample.Device;
+import io.revtree.sample.Note;
+import io.revtree.sample.Port;
+import io.revtree.sample.thirdparty.Bootstrap;
+import io.revtree.sample.thirdparty.Cluster;
+import io.revtree.sample.thirdparty.Endpoint;
+import io.revtree.store.KvStore;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Watches of typed patterns. */
+@Timeout(300)
+class TypedWatchTest {
+
+    private static final ContainerPath<Device> DEVICES = ContainerPath.of("/devices", Device.class);
+    private static final ContainerPath<Port> PORTS = DEVICES.child("a/1").children("ports", Port.class);
+    private static final NodePattern<Port> ALL_PORTS = DEVICES.each().each("ports", Port.class);
+
+    private final KvStore store = Sample.store();
+    private final ConfigRoot root = ConfigRoot.create(
+            store,
+            Sample.base().toBuilder()
+                    .addDevices(Device.newBuilder().setId("a/1").addPorts(port(1, "")))
+                    .build());
+    private final BlockingQueue<TypedEvent<Port>> events = new LinkedBlockingQueue<>();
+
+    @AfterEach
+    void close() {
+        root.close();
+        store.close();
+    }
+
+    private static Port port(int number, String label) {
+        return Port.newBuilder().setPortNo(number).setLabel(label).build();
+    }
+
+    private static <M extends Message> TypedChange<M> change(NodePath<M> path, @Nullable M before, @Nullable M after) {
+        return new TypedChange<>(path, Optional.ofNullable(before), Optional.ofNullable(after));
+    }
+
+    @Test
+    void theStateComesFirstAndThenEachCommit() throws InterruptedException {
+        Registration unused = root.watchState(ALL_PORTS, events::add);
+        root.transactVoid(tx -> {
+            tx.update(PORTS.child(1), port(1, "up"));
+            tx.add(PORTS, port(2, ""));
+        });
+        root.remove(DEVICES.child("a/1"));
+
+        TypedEvent<Port> state = events.take();
+        assertThat(state.isResync()).isTrue();
+        assertThat(state.changes()).containsExactly(change(PORTS.child(1), null, port(1, "")));
+        assertThat(events.take().changes())
+                .containsExactly(
+                        change(PORTS.child(1), port(1, ""), port(1, "up")), change(PORTS.child(2), null, port(2, "")));
+        TypedEvent<Port> removal = events.take();
+        assertThat(removal.isResync()).isFalse();
+        assertThat(removal.source().upTo()).isEqualTo(root.head().commit().id());
+        assertThat(removal.changes())
+                .containsExactly(
+                        change(PORTS.child(1), port(1, "up"), null), change(PORTS.child(2), port(2, ""), null));
+    }
+
+    @Test
+    void aWatchOfOneNodeContinuesAfterACommit() throws InterruptedException {
+        CommitId seen = root.head().commit().id();
+        root.add(PORTS, port(2, ""));
+        root.update(PORTS.child(1), port(1, "up"));
+
+        Registration unused = root.watch(PORTS.child(1), seen, events::add);
+
+        assertThat(events.take().changes()).containsExactly(change(PORTS.child(1), port(1, ""), port(1, "up")));
+    }
+
+    @Test
+    void skippedCommitsAreChangesToo() throws InterruptedException {
+        CountDownLatch release = new CountDownLatch(1);
+        Registration unused = root.watch(ALL_PORTS, event -> {
+            events.add(event);
+            try {
+                release.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        root.update(PORTS.child(1), port(1, "first"));
+        events.take();
+        for (int i = 0; i < 1100; i++) {
+            root.update(PORTS.child(1), port(1, "label " + i));
+        }
+        release.countDown();
+
+        TypedEvent<Port> gap = events.take();
+        while (!(gap.source() instanceof Skipped)) {
+            gap = events.take();
+        }
+        assertThat(gap.changes()).extracting(TypedChange::path).containsExactly(PORTS.child(1));
+    }
+
+    @Test
+    void aProxyReportsPathsThatItTakesItself() throws InterruptedException {
+        ContainerPath<Port> ports = ContainerPath.of("/ports", Port.class);
+        try (ConfigProxy device = root.proxy(DEVICES.child("a/1"))) {
+            Registration unused = device.watchState(ports.each(), events::add);
+            device.add(ports, port(2, ""));
+
+            assertThat(events.take().changes()).containsExactly(change(ports.child(1), null, port(1, "")));
+            assertThat(events.take().changes()).containsExactly(change(ports.child(2), null, port(2, "")));
+        }
+    }
+
+    @Test
+    void aContainerWithoutKeysChangesByPosition() throws InterruptedException {
+        ContainerPath<Note> notes = ContainerPath.of("/notes", Note.class);
+        Note a = Sample.note("a");
+        Note b = Sample.note("b");
+        BlockingQueue<TypedEvent<Note>> all = new LinkedBlockingQueue<>();
+        BlockingQueue<TypedEvent<Note>> second = new LinkedBlockingQueue<>();
+        Registration unused = root.watch(notes.each(), all::add);
+        Registration unusedToo = root.watch(notes.child(1), second::add);
+
+        root.add(notes, a);
+        root.add(notes, b);
+        root.remove(notes.child(0));
+
+        assertThat(all.take().changes()).containsExactly(change(notes.child(0), null, a));
+        assertThat(all.take().changes()).containsExactly(change(notes.child(1), null, b));
+        assertThat(all.take().changes()).containsExactly(change(notes.child(0), a, b), change(notes.child(1), b, null));
+        assertThat(second.take().changes()).containsExactly(change(notes.child(1), null, b));
+        assertThat(second.take().changes()).containsExactly(change(notes.child(1), b, null));
+    }
+
+    @Test
+    void theChildrenOfAnElementAreNeitherReportedNorWatched() throws InterruptedException {
+        Schema schema = Schema.builder(Bootstrap.getDefaultInstance())
+                .child("third.party.Bootstrap.clusters")
+                .child("third.party.Cluster.endpoints", "address")
+                .build();
+        ContainerPath<Cluster> clusters = ContainerPath.of("/clusters", Cluster.class);
+        Cluster own = Cluster.newBuilder().setName("a").build();
+        BlockingQueue<TypedEvent<Cluster>> seen = new LinkedBlockingQueue<>();
+        try (KvStore other = Sample.store();
+                ConfigRoot tree = ConfigRoot.builder(other, schema).create(Bootstrap.getDefaultInstance())) {
+            Registration unused = tree.watch(clusters.each(), seen::add);
+            tree.add(
+                    clusters,
+                    own.toBuilder().addEndpoints(Endpoint.getDefaultInstance()).build());
+
+            assertThat(seen.take().changes()).containsExactly(change(clusters.child(0), null, own));
+            assertThatThrownBy(() -> tree.watch(clusters.each().each("endpoints", Endpoint.class), event -> {}))
+                    .isInstanceOf(InvalidPathException.class)
+                    .hasMessageContaining("changes as a whole");
+        }
+    }
+}
