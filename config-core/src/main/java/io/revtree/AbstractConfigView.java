@@ -6,6 +6,7 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.ReadHooks;
+import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.List;
@@ -116,7 +117,7 @@ abstract class AbstractConfigView implements ConfigView {
         return reading(() -> {
             Tree tree = tree();
             try {
-                return tree.exists(place) ? cast(path, tree.read(place, 0, readHooks()), type) : null;
+                return PathWarnings.exists(tree, place) ? cast(path, tree.read(place, 0, readHooks()), type) : null;
             } catch (NodeNotFoundException e) {
                 return null;
             }
@@ -200,15 +201,20 @@ abstract class AbstractConfigView implements ConfigView {
     @Override
     public boolean exists(String path) {
         note(path, TrackedRead.Presence::new);
-        return reading(() -> tree().exists(absolute(path)));
+        return reading(() -> PathWarnings.exists(tree(), absolute(path)));
     }
 
     @Override
     public Stream<FoundNode> find(String pattern) {
         note(pattern, TrackedRead.Matches::new);
-        Stream<FoundNode> found = steps(() -> tree().find(PathPattern.parse(fromRoot(pattern)), readHooks()));
+        Stream<FoundNode> found = steps(() -> tree().find(examined(pattern), readHooks()));
         int above = place().isRoot() ? 0 : place().toString().length();
         return above == 0 ? found : found.map(node -> new FoundNode(below(node.path(), above), node.message()));
+    }
+
+    /** Returns the absolute pattern for one of this view, and warns if it can match nothing. */
+    final PathPattern examined(String pattern) {
+        return PathWarnings.examined(tree(), PathPattern.parse(fromRoot(pattern)));
     }
 
     final <T> Stream<T> steps(Supplier<Stream<T>> begin) {

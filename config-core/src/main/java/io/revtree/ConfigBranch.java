@@ -26,8 +26,10 @@ import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.merge.ThreeWayMerge;
 import io.revtree.internal.tree.node.ReadHooks;
+import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
+import io.revtree.internal.tree.pattern.PatternCheck;
 import io.revtree.internal.workflow.apply.FolderCommit;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -62,7 +64,7 @@ public class ConfigBranch extends TreeEditor {
 
     ConfigBranch(RootParts parts, Branch branch) {
         this(parts, branch, CommitOptions.standard());
-        if (repository.settings().follow()) {
+        if (repository.settings().following() == TreeSettings.Following.ON) {
             watches.follow(branch);
         }
     }
@@ -114,7 +116,7 @@ public class ConfigBranch extends TreeEditor {
      * @return the tree at the head of the branch
      */
     public ConfigSnapshot head() {
-        return snapshot(knownHead());
+        return snapshot(headToRead());
     }
 
     /**
@@ -500,13 +502,17 @@ public class ConfigBranch extends TreeEditor {
      * {@link #watch(String, ConfigListener)} would have reported, in reverse. The stream is lazy, and reads each commit
      * of {@link #log()}.
      *
-     * @param pattern a path with wildcards, as for {@link #find(String)}
+     * @param pattern a path with wildcards, as for {@link #find(String)}; a container stands for its children
      * @return a {@link Committed} for each commit that changed something there, or a {@link Skipped} where commits
      *     before it were pruned; never a {@link Resync}. Close the stream if it is not read to the end
      */
     public Stream<ConfigEvent> history(String pattern) {
-        PathPattern wanted = PathPattern.parse(fromRoot(pattern));
-        BranchHead head = knownHead();
+        BranchHead head = headToRead();
+        PathPattern wanted = PathWarnings.examined(
+                head.tree(),
+                PatternCheck.orChildren(
+                        PathPattern.parse(fromRoot(pattern)),
+                        head.tree().context().rootType()));
         HistoryCuts unused = repository.commits().reloadCuts(); // another process may have pruned
         return new PatternHistory(repository, wanted).of(head.commit()).map(this::event);
     }
@@ -882,7 +888,7 @@ public class ConfigBranch extends TreeEditor {
     /** Reads once more from the newest state if the known one was pruned and collected meanwhile. */
     @Override
     <R extends @Nullable Object> R reading(Supplier<R> reading) {
-        BranchHead known = knownHead();
+        BranchHead known = headToRead();
         try {
             return reading.get();
         } catch (CorruptObjectException e) {
@@ -902,6 +908,12 @@ public class ConfigBranch extends TreeEditor {
     @Override
     final @Nullable ReadHooks readHooks() {
         return branch.hooks().readHooks();
+    }
+
+    private BranchHead headToRead() {
+        BranchHead known = knownHead();
+        parts.staleReads().reading(branch);
+        return known;
     }
 
     final BranchHead knownHead() {

@@ -16,6 +16,7 @@ import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.inherit.EffectiveChange;
 import io.revtree.internal.tree.inherit.EffectiveTree;
+import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Projection;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
@@ -353,7 +354,8 @@ public final class ConfigDiff {
      */
     public List<ConfigChange> changes(String pattern) {
         ComparedTrees both = whole();
-        return WatchedPatterns.changes(PathPattern.parse(pattern), both.from(), both.to());
+        PathPattern wanted = PathWarnings.examined(states.types, PathPattern.parse(pattern));
+        return WatchedPatterns.changes(wanted, both.from(), both.to());
     }
 
     /**

@@ -3,7 +3,6 @@ package io.revtree;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.revtree.folder.Folders;
-import io.revtree.internal.check.gate.CheckPatterns;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;
@@ -1050,9 +1049,8 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          */
         public Builder check(CommitCheck check) {
             Objects.requireNonNull(check, "the check is null");
-            CheckPatterns patterns = new CheckPatterns();
-            settings.checks.add((commit, rules, stored, out) ->
-                    check.check(new ProposedCommit(commit, rules, stored, patterns), out));
+            settings.checks.add(
+                    (commit, rules, stored, out) -> check.check(new ProposedCommit(commit, rules, stored), out));
             return this;
         }
 
@@ -1101,11 +1099,14 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * Otherwise this root and each branch that it opens are followed as if they were watched, with the delay of
          * {@link #pollInterval}.
          *
+         * <p>A root that was given neither value logs one warning when it reads a head that it has not checked for a minute, if other
+         * processes can write its store.
+         *
          * @param follow whether to follow other processes
          * @return this builder
          */
         public Builder follow(boolean follow) {
-            settings.follow = follow;
+            settings.following = follow ? TreeSettings.Following.ON : TreeSettings.Following.OFF;
             return this;
         }
 

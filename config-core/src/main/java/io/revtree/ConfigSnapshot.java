@@ -253,7 +253,7 @@ public final class ConfigSnapshot extends AbstractConfigView {
      * @throws NodeNotFoundException if the schema does not have the path
      */
     public Stream<FoundNode> findAfter(String pattern, String after) {
-        return steps(() -> tree().findAfter(PathPattern.parse(fromRoot(pattern)), absolute(after), readHooks()));
+        return steps(() -> tree().findAfter(examined(pattern), absolute(after), readHooks()));
     }
 
     /**

@@ -2,8 +2,8 @@ package io.revtree;
 
 import com.google.protobuf.Message;
 import io.revtree.internal.check.gate.Candidate;
-import io.revtree.internal.check.gate.CheckPatterns;
 import io.revtree.internal.check.gate.RulesBySchema;
+import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import java.util.ArrayList;
@@ -19,13 +19,11 @@ public final class ProposedCommit {
     private final Candidate candidate;
     private final RulesBySchema rules;
     private final Supplier<Tree> stored;
-    private final CheckPatterns patterns;
 
-    ProposedCommit(Candidate candidate, RulesBySchema rules, Supplier<Tree> stored, CheckPatterns patterns) {
+    ProposedCommit(Candidate candidate, RulesBySchema rules, Supplier<Tree> stored) {
         this.candidate = candidate;
         this.rules = rules;
         this.stored = stored;
-        this.patterns = patterns;
     }
 
     /**
@@ -102,9 +100,8 @@ public final class ProposedCommit {
      * @throws InvalidPathException if the pattern is malformed
      */
     public List<FoundNode> changed(String pattern) {
-        PathPattern wanted = PathPattern.parse(pattern);
         Tree after = candidate.after();
-        patterns.examine(pattern, after);
+        PathPattern wanted = PathWarnings.examined(after, PathPattern.parse(pattern));
         if (isFirst()) {
             return after.find(wanted, null).toList();
         }

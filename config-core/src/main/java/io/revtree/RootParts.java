@@ -22,6 +22,7 @@ record RootParts(
         HistoryIndex index,
         Branches branches,
         BranchWatchers watches,
+        StaleReadWarning staleReads,
         ProposalRecords proposals,
         Ledgers ledgers,
         StoredFolders folders,
@@ -43,7 +44,17 @@ record RootParts(
         Deadlines deadlines = new Deadlines(repository, index, branches, ledgers, List.copyOf(workflows));
         workflows.add(deadlines);
         branches.guardWrites(List.copyOf(workflows));
-        return new RootParts(repository, index, branches, watches, proposals, ledgers, folders, deadlines, workflows);
+        return new RootParts(
+                repository,
+                index,
+                branches,
+                watches,
+                new StaleReadWarning(watches),
+                proposals,
+                ledgers,
+                folders,
+                deadlines,
+                workflows);
     }
 
     void schemaChanged(String branch) {

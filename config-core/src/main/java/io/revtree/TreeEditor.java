@@ -11,6 +11,7 @@ import io.revtree.internal.tree.diff.TrackedRead;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.tree.node.ReadHooks;
 import io.revtree.internal.tree.path.PartialEdit;
+import io.revtree.internal.tree.path.PathWarnings;
 import io.revtree.internal.tree.path.Tree;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -123,10 +124,18 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
     @Override
     public void put(String path, Message message) {
         ConfigPath place = absolute(path);
+        put(place, tree -> PathWarnings.put(tree, place, message, strict));
+    }
+
+    @Override
+    public <M extends Message> void replaceSubtree(NodePath<M> node, M message) {
+        ConfigPath place = absolute(CheckedPath.text(this, node.segments));
+        put(place, tree -> tree.put(place, message, strict));
+    }
+
+    private void put(ConfigPath place, UnaryOperator<Tree> edit) {
         noteReplacement(place);
-        make(
-                new EditDescription("put", place),
-                PartialEdit.of(visible(), place, tree -> tree.put(place, message, strict)));
+        make(new EditDescription("put", place), PartialEdit.of(visible(), place, edit));
     }
 
     @Override

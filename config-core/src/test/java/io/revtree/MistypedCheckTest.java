@@ -18,7 +18,9 @@ class MistypedCheckTest extends CheckedRoots {
             Sample.set(root, "3", "a");
             Sample.set(root, "3", "b");
 
-            assertThat(log.text()).containsOnlyOnce("A check asks for").contains("/adaptres/*");
+            assertThat(log.text())
+                    .containsOnlyOnce("nothing in the schema matches")
+                    .contains("/adaptres/*");
         }
     }
 }

@@ -114,6 +114,7 @@ class PackageOrderTest {
             "Schema",
             "ScheduledPruning",
             "Skipped",
+            "StaleReadWarning",
             "StartupMigrations",
             "TreeEditor",
             "TypedEvent",

@@ -216,6 +216,16 @@ public interface KvStore extends AutoCloseable {
     Registration watchRefs(String prefix, Consumer<String> hint);
 
     /**
+     * Returns whether other processes can write the content while this handle is open. A root warns of reads that may be outdated only
+     * then. No server is asked.
+     *
+     * @return by default true
+     */
+    default boolean isShared() {
+        return true;
+    }
+
+    /**
      * Returns details for the error that this store holds no tree, such as the names of other trees in its database. They
      * help people to find a mistake in a URL.
      *

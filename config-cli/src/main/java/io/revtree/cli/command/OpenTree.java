@@ -33,8 +33,11 @@ public final class OpenTree implements AutoCloseable {
             String url, String branch, String author, @Nullable Keyring keyring, ConfigObserver observer) {
         KvStore store = KvStores.open(url);
         try {
-            ConfigRoot.Builder builder =
-                    ConfigRoot.builder(store).branch(branch).author(author).observer(observer);
+            ConfigRoot.Builder builder = ConfigRoot.builder(store)
+                    .branch(branch)
+                    .author(author)
+                    .observer(observer)
+                    .follow(false);
             return new OpenTree(store, (keyring == null ? builder : builder.keyring(keyring)).load());
         } catch (Throwable e) {
             store.close();

@@ -36,6 +36,11 @@ public abstract class ForwardingStore implements KvStore {
     }
 
     @Override
+    public boolean isShared() {
+        return store.isShared();
+    }
+
+    @Override
     public String describeMissingTree() {
         return store.describeMissingTree();
     }

@@ -55,6 +55,11 @@ final class MemoryStore implements KvStore {
     }
 
     @Override
+    public boolean isShared() {
+        return false;
+    }
+
+    @Override
     public StoreLimits limits() {
         return LIMITS;
     }

@@ -90,6 +90,11 @@ final class RocksDbStore implements KvStore {
     }
 
     @Override
+    public boolean isShared() {
+        return database instanceof SecondaryDatabase;
+    }
+
+    @Override
     public StoreLimits limits() {
         database.checkOpen();
         return LIMITS;

@@ -37,6 +37,16 @@ class StoreFolderTest {
     }
 
     @Test
+    @DisplayName("can be written by other processes only while it is open for reading")
+    void isSharedForReaders() {
+        try (KvStore writer = KvStores.open("rocksdb:" + folder);
+                KvStore reader = KvStores.open("rocksdb:" + folder + "?readonly=true")) {
+            assertThat(writer.isShared()).isFalse();
+            assertThat(reader.isShared()).isTrue();
+        }
+    }
+
+    @Test
     @DisplayName("may exist if it is empty")
     void mayBeEmpty() {
         KvStores.open("rocksdb:" + folder).close();

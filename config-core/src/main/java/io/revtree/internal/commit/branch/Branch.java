@@ -115,6 +115,7 @@ public final class Branch {
         this.hooks = new Hooks(
                 repository.settings().hookTimeout(), repository.settings().observer(), this::limited);
         listeners.add(new LostCommitCheck(name, groupCommit::head, repository::wentBack));
+        listeners.add(headReader);
     }
 
     /** Returns the name of the branch. */
@@ -135,6 +136,14 @@ public final class Branch {
     /** Returns the newest head that this process knows, without asking the store. */
     public BranchHead head() {
         return groupCommit.head();
+    }
+
+    /**
+     * Returns the time since the store last showed the head, by the root's clock. It is 0 if no other process can write the store, or
+     * the program has chosen whether to follow them.
+     */
+    public long uncheckedMillis() {
+        return headReader.uncheckedMillis();
     }
 
     /** Returns the tree of a head, which may be that of a draft, with the types of a context. */

@@ -7,22 +7,53 @@ import io.revtree.internal.commit.graph.SkipChain;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.TreeSettings;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the head of one branch from the store. Thread-safe. */
-final class HeadReader {
+/** Reads the head of one branch from the store, and knows when a read or a commit last showed it. Thread-safe. */
+final class HeadReader implements BranchListener {
 
     private final Repository repository;
     private final String name;
     private final String ref;
 
+    /** Null if nobody is to be warned of an old head, which saves each read a look at the clock. */
+    private final @Nullable Clock clock;
+
+    private volatile long checkedMillis;
+
     HeadReader(Repository repository, String name) {
         this.repository = repository;
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
+        TreeSettings settings = repository.settings();
+        boolean warns = settings.following() == TreeSettings.Following.UNSET
+                && repository.store().isShared();
+        this.clock = warns ? settings.clock() : null;
+        noteChecked();
     }
+
+    /** See {@link Branch#uncheckedMillis}. */
+    long uncheckedMillis() {
+        return clock == null ? 0 : clock.millis() - checkedMillis;
+    }
+
+    private void noteChecked() {
+        if (clock != null) {
+            checkedMillis = clock.millis();
+        }
+    }
+
+    @Override
+    public void landed(BranchHead head) {
+        noteChecked();
+    }
+
+    @Override
+    public void moved() {}
 
     /**
      * Reads the head.
@@ -51,11 +82,17 @@ final class HeadReader {
 
     /** Returns whether the branch is still at a head. */
     boolean isAt(BranchHead head) {
-        return Arrays.equals(repository.store().readRef(ref), head.value());
+        return Arrays.equals(readRef(), head.value());
+    }
+
+    private byte @Nullable [] readRef() {
+        byte[] value = repository.store().readRef(ref);
+        noteChecked();
+        return value;
     }
 
     private byte[] value() {
-        byte[] value = repository.store().readRef(ref);
+        byte[] value = readRef();
         if (value == null) {
             if (SideRefs.isUsersHead(ref)) { // a side branch is often absent
                 repository.checkTree();

@@ -54,6 +54,11 @@ final class ObservedStore implements KvStore {
     }
 
     @Override
+    public boolean isShared() {
+        return store.isShared();
+    }
+
+    @Override
     public String describeMissingTree() {
         return store.describeMissingTree();
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param commitTimeout how long a commit may wait for others before it is withdrawn
  * @param hookTimeout how long a hook or a check may take
  * @param pollInterval the time between two reads of a watched branch
- * @param follow whether open branches are followed even if nobody watches them
+ * @param following whether open branches are followed even if nobody watches them
  * @param serializable whether transactions on the newest state are serializable
  * @param executor runs the calls of listeners; null for threads of the root
  * @param observer the observers of the root
@@ -46,7 +46,7 @@ public record TreeSettings(
         Duration commitTimeout,
         Duration hookTimeout,
         Duration pollInterval,
-        boolean follow,
+        Following following,
         boolean serializable,
         @Nullable Executor executor,
         ObserverList observer,
@@ -55,6 +55,13 @@ public record TreeSettings(
         ChunkRules rules,
         boolean compress,
         int formatVersion) {
+
+    /** The program's choice whether to follow other processes. Without one, they are not followed, and a stale read is logged. */
+    public enum Following {
+        UNSET,
+        ON,
+        OFF
+    }
 
     /** Default branch. */
     public static final String BRANCH = "main";
@@ -89,6 +96,7 @@ public record TreeSettings(
         Builder side = new Builder();
         side.author = SIDE_AUTHOR;
         side.cacheBytesMax = 0;
+        side.following = Following.OFF;
         side.clock = clock;
         side.commitTimeout = commitTimeout;
         return side.build();
@@ -99,6 +107,7 @@ public record TreeSettings(
         Builder migration = new Builder();
         migration.author = author;
         migration.branch = branch;
+        migration.following = Following.OFF;
         migration.cacheBytesMax = cacheBytesMax;
         migration.clock = clock;
         migration.commitTimeout = commitTimeout;
@@ -119,7 +128,7 @@ public record TreeSettings(
         public Duration commitTimeout = Duration.ofMinutes(1);
         public Duration hookTimeout = Duration.ofSeconds(10);
         public Duration pollInterval = Duration.ofMillis(500);
-        public boolean follow;
+        public Following following = Following.UNSET;
         public boolean serializable;
         public @Nullable Executor executor;
         public ObserverList observer = ObserverList.EMPTY;
@@ -141,7 +150,7 @@ public record TreeSettings(
                     commitTimeout,
                     hookTimeout,
                     pollInterval,
-                    follow,
+                    following,
                     serializable,
                     executor,
                     observer,

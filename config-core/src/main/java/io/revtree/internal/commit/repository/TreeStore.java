@@ -156,6 +156,11 @@ public final class TreeStore implements KvStore {
     }
 
     @Override
+    public boolean isShared() {
+        return store.isShared();
+    }
+
+    @Override
     public String describeMissingTree() {
         return store.describeMissingTree();
     }

@@ -99,6 +99,11 @@ public final class BranchWatchers {
         followed.computeIfAbsent(branch.name(), name -> fromNow(branch, PathPattern.parse("/"), event -> {}));
     }
 
+    /** Returns whether a listener keeps the state of a branch up to date. */
+    public synchronized boolean isWatched(Branch branch) {
+        return branches.containsKey(branch);
+    }
+
     /** Ends {@link #follow}. Does nothing if the branch is not followed; listeners stay. */
     public void unfollow(String branch) {
         Registration following;

@@ -10,6 +10,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.tree.pattern.PatternCheck;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * at the end. It does not say whether the nodes exist. Immutable.
  */
 public final class ResolvedPath {
+
+    private static final Pattern ENCODED_ESCAPE = Pattern.compile("%25(2[5ACF]|[01][0-9A-F])");
 
     private final ConfigPath path;
     private final NodeType from;
@@ -293,6 +296,14 @@ public final class ResolvedPath {
         String missing = "/" + String.join("/", path.segments().subList(0, segments));
         return new NodeNotFoundException(
                 path.toString(),
-                missing.equals(path.toString()) ? "there is no such node" : "there is no node " + missing + remedy);
+                (missing.equals(path.toString()) ? "there is no such node" : "there is no node " + missing + remedy)
+                        + encodingHint(missing));
+    }
+
+    /** Returns the end of the error for a missing node whose path has an encoded escape; otherwise the empty text. */
+    public static String encodingHint(String missing) {
+        return missing.indexOf('%') >= 0 && ENCODED_ESCAPE.matcher(missing).find()
+                ? "; a key may be encoded twice: listed keys are encoded already, so put them into a path as they are"
+                : "";
     }
 }

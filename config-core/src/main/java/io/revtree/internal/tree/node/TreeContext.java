@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TreeContext {
 
+    /** A program can build a pattern for each key. */
+    private static final int EXAMINED_MAX = 1000;
+
     private final NodeType rootType;
     private final ObjectReader reader;
     private final ChunkRules rules;
@@ -29,6 +32,7 @@ public final class TreeContext {
     private final ConcurrentHashMap<NodeType, NodeCodec> codecs = new ConcurrentHashMap<>();
     private final ContainerIds containerIds = new ContainerIds();
     private final Set<BlobId> known = ConcurrentHashMap.newKeySet();
+    private final Set<String> examined = ConcurrentHashMap.newKeySet();
 
     /** Creates the context for trees that only this program's schema describes, without an index of paths. */
     public TreeContext(NodeType rootType, ObjectReader reader, ChunkRules rules) {
@@ -118,6 +122,11 @@ public final class TreeContext {
                 join(child.type(), there.type(), shapes, visited);
             }
         }
+    }
+
+    /** Returns whether a subject of a warning comes up for the first time. Beyond a limit, no subject does. */
+    public boolean isFirstExamination(String subject) {
+        return !examined.contains(subject) && examined.size() < EXAMINED_MAX && examined.add(subject);
     }
 
     public NodeType rootType() {

@@ -37,6 +37,7 @@ public final class PatternCheck {
     private final PathPattern pattern;
     private final Set<State> visited = new HashSet<>();
     private final Deque<State> open = new ArrayDeque<>();
+    private final Set<Descriptor> types = new LinkedHashSet<>();
 
     public PatternCheck(PathPattern pattern) {
         this.pattern = pattern;
@@ -48,7 +49,21 @@ public final class PatternCheck {
      * @throws NodeNotFoundException if it can match neither a node nor a container without keys, which changes as a whole; with the names that are near
      */
     public List<Descriptor> types(NodeType root) {
-        Set<Descriptor> types = new LinkedHashSet<>();
+        if (!canMatch(root)) {
+            throw mismatch();
+        }
+        return List.copyOf(types);
+    }
+
+    /** Returns the pattern for the children if a pattern names only containers with keys; otherwise the same pattern. */
+    public static PathPattern orChildren(PathPattern pattern, NodeType root) {
+        PatternCheck check = new PatternCheck(pattern);
+        boolean namesContainers =
+                !check.canMatch(root) && check.visited.stream().anyMatch(reached -> reached.state.isMatch());
+        return namesContainers ? PathPattern.parse(pattern + "/" + PathPattern.ONE) : pattern;
+    }
+
+    private boolean canMatch(NodeType root) {
         boolean canMatch = false;
         visit(new State(root, null, pattern.start()));
         while (!open.isEmpty()) {
@@ -69,10 +84,7 @@ public final class PatternCheck {
                 visit(new State(field.type(), field.isContainer() ? field : null, reached.state.below(field)));
             }
         }
-        if (!canMatch) {
-            throw mismatch();
-        }
-        return List.copyOf(types);
+        return canMatch;
     }
 
     private void visit(State reached) {
