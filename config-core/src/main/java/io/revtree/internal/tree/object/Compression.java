@@ -1,22 +1,13 @@
 package io.revtree.internal.tree.object;
 
-import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdCompressCtx;
-import com.github.luben.zstd.ZstdDecompressCtx;
-import com.github.luben.zstd.ZstdException;
 import io.revtree.CorruptObjectException;
+import io.revtree.UnreadableTreeException;
 import io.revtree.internal.proto.wire.ByteReader;
-import io.revtree.internal.proto.wire.ByteWriter;
 import java.util.Arrays;
-import java.util.concurrent.ArrayBlockingQueue;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compression of stored objects with zstd. It never changes an object's id, and a store may hold compressed and plain
- * objects. Thread-safe.
- *
- * <p>The contexts of zstd take native memory, and creating one costs more than compressing a small object. So up to one
- * for each processor is kept for reuse; a thread that finds none creates a temporary one.
+ * objects. Only {@link ZstdFrames} names classes of zstd-jni, so a tree without compression does not need that library. Thread-safe.
  */
 public final class Compression {
 
@@ -26,39 +17,9 @@ public final class Compression {
     /** A smaller envelope is never compressed, because the frame alone takes a dozen bytes. */
     private static final int ENVELOPE_BYTES_MIN = 64;
 
-    /** The fastest of zstd's usual levels. Higher ones gain too little on objects of two kilobytes. */
-    private static final int LEVEL = 1;
-
     private static final byte[] FRAME_MAGIC = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
-    private static final int CONTEXTS_MAX = Math.max(2, Runtime.getRuntime().availableProcessors());
-    private static final ArrayBlockingQueue<Compressor> COMPRESSORS = new ArrayBlockingQueue<>(CONTEXTS_MAX);
-    private static final ArrayBlockingQueue<ZstdDecompressCtx> DECOMPRESSORS = new ArrayBlockingQueue<>(CONTEXTS_MAX);
 
     private Compression() {}
-
-    private static final class Compressor {
-
-        private final ZstdCompressCtx context = new ZstdCompressCtx().setLevel(LEVEL);
-        private byte[] target = new byte[0];
-
-        byte @Nullable [] compress(byte[] plain) {
-            int length = plain.length - Envelope.UNHASHED;
-            int bound = Math.toIntExact(Zstd.compressBound(length));
-            if (target.length < bound) {
-                target = new byte[bound];
-            }
-            int frame = context.compressByteArray(target, 0, target.length, plain, Envelope.UNHASHED, length);
-            int frameFrom = 1 + ByteWriter.uvarintSize(length);
-            if (frameFrom + frame >= plain.length) {
-                return null;
-            }
-            byte[] stored = new byte[frameFrom + frame];
-            stored[0] = Envelope.CODEC_ZSTD;
-            ByteWriter.putUvarint(stored, 1, length);
-            System.arraycopy(target, 0, stored, frameFrom, frame);
-            return stored;
-        }
-    }
 
     /**
      * Compresses an object, or returns it unchanged if that does not make it smaller.
@@ -70,17 +31,11 @@ public final class Compression {
         if (length < ENVELOPE_BYTES_MIN || length > ENVELOPE_BYTES_MAX) {
             return plain;
         }
-        Compressor kept = COMPRESSORS.poll();
-        Compressor compressor = kept == null ? new Compressor() : kept;
-        byte[] smaller;
         try {
-            smaller = compressor.compress(plain);
-        } finally {
-            if (!COMPRESSORS.offer(compressor)) {
-                compressor.context.close();
-            }
+            return ZstdFrames.compressed(plain);
+        } catch (LinkageError e) {
+            throw withoutZstd(e);
         }
-        return smaller == null ? plain : smaller;
     }
 
     /**
@@ -105,10 +60,14 @@ public final class Compression {
         if (frame < FRAME_MAGIC.length || !Arrays.equals(stored, from, from + FRAME_MAGIC.length, FRAME_MAGIC, 0, 4)) {
             throw reader.damage("the object is compressed, but does not contain a frame of zstd");
         }
-        checkOneFrame(stored, from, frame, reader);
         byte[] plain = new byte[Envelope.UNHASHED + (int) length];
         plain[0] = Envelope.CODEC_PLAIN;
-        int decompressed = decompress(stored, from, frame, plain, reader);
+        int decompressed;
+        try {
+            decompressed = ZstdFrames.decompress(stored, from, frame, plain, reader);
+        } catch (LinkageError e) {
+            throw withoutZstd(e);
+        }
         if (decompressed != length) {
             throw reader.damage("the object is compressed, but its frame has " + decompressed
                     + " bytes instead of the stated " + length);
@@ -116,29 +75,10 @@ public final class Compression {
         return plain;
     }
 
-    private static void checkOneFrame(byte[] stored, int from, int frame, ByteReader reader) {
-        try {
-            long whole = Zstd.findFrameCompressedSize(stored, from, frame);
-            if (Zstd.isError(whole) || whole != frame) {
-                throw reader.damage("the object is compressed, but is not exactly one frame of zstd");
-            }
-        } catch (ZstdException e) {
-            throw reader.damage("the object is compressed, but zstd rejects its frame: " + e.getMessage());
-        }
-    }
-
-    private static int decompress(byte[] stored, int from, int frame, byte[] plain, ByteReader reader) {
-        ZstdDecompressCtx kept = DECOMPRESSORS.poll();
-        ZstdDecompressCtx context = kept == null ? new ZstdDecompressCtx() : kept;
-        try {
-            return context.decompressByteArray(
-                    plain, Envelope.UNHASHED, plain.length - Envelope.UNHASHED, stored, from, frame);
-        } catch (ZstdException e) {
-            throw reader.damage("the object is compressed, but zstd rejects its frame: " + e.getMessage());
-        } finally {
-            if (!DECOMPRESSORS.offer(context)) {
-                context.close();
-            }
-        }
+    private static UnreadableTreeException withoutZstd(LinkageError cause) {
+        return new UnreadableTreeException(
+                "the tree uses compression, but zstd cannot be loaded (" + cause
+                        + "); add com.github.luben:zstd-jni to the class path, in a build for this platform",
+                cause);
     }
 }
