@@ -228,7 +228,9 @@ public final class Schemas {
         List<String> differences = TreeSchema.differences(theirs, own);
         if (!differences.isEmpty()) {
             throw new SchemaMismatchException(
-                    "the program's schema contradicts that of the tree: " + String.join("; ", differences));
+                    "the program's schema contradicts that of the tree: " + String.join("; ", differences)
+                            + "; declare these as the tree has them. To change the type of a field, stop the programs with the old"
+                            + " schema, and open the tree with a builder's migration(Migration.to(schema).named(NAME))");
         }
         SecretComparison.checkExtensions(own, theirs);
         if (!SchemaCompatibility.replaces(own, theirs)) {
