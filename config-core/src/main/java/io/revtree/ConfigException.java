@@ -1,12 +1,14 @@
 package io.revtree;
 
+import io.revtree.store.RevtreeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of Revtree's own exceptions. The message says on one line where and what the problem is, and what to do.
- * The call that threw it changed nothing.
+ * Base class of the exceptions by which a tree refuses a call, which then has changed nothing. The message says on one line where and
+ * what the problem is, and what to do. <b>Failures of the store are not among them</b>, nor is {@link UnknownCommitException}; catch
+ * {@link RevtreeException} for all.
  */
-public abstract class ConfigException extends RuntimeException {
+public abstract class ConfigException extends RevtreeException {
 
     private static final long serialVersionUID = 1L;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Voltha;
 import io.revtree.store.KvStore;
+import io.revtree.store.RevtreeException;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
@@ -41,6 +42,12 @@ class FaultKindTest {
             Sample.set(root, "1", "ours");
             assertThat(of(() -> root.merge("topic"))).isEqualTo(FaultKind.CONFLICT);
         }
+    }
+
+    @Test
+    void oneClassCatchesTheFaultsOfATreeAndOfItsStore() {
+        assertThat(RevtreeException.class)
+                .isAssignableFrom(ConfigException.class, StoreUnavailableException.class, UnknownCommitException.class);
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * neither repeating the call nor reading again will help: a wrong URL, a refused password, a damaged database, a closed
  * store.
  */
-public class StoreException extends RuntimeException {
+public class StoreException extends RevtreeException {
 
     private static final long serialVersionUID = 1L;
 
