@@ -47,6 +47,7 @@ public final class Main {
         ErrorReporter faults = new ErrorReporter(terminal.err(), List.of(args));
         try {
             refuseUnreadable(args);
+            UserClassPath.install(terminal);
             StringWriter help = new StringWriter();
             int code = commandLine(terminal, help, args)
                     .setParameterExceptionHandler((e, arguments) -> faults.report(e))

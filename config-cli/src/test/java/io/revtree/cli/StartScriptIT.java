@@ -2,8 +2,16 @@ package io.revtree.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.StringValue;
+import io.revtree.ConfigRoot;
+import io.revtree.store.KvStore;
+import io.revtree.store.KvStoreProvider;
+import io.revtree.store.KvStores;
+import io.revtree.store.StoreOption;
+import io.revtree.store.StoreUrl;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,6 +143,66 @@ class StartScriptIT {
             calls.forEach(Process::destroyForcibly);
             Files.deleteIfExists(checkout.resolve(JAR)); // JUnit would warn that it leaves the target of the link
         }
+    }
+
+    @Test
+    void bothLaunchersLoadAUsersOwnStoreAsTheErrorAdvises(@TempDir Path home) throws Exception {
+        Path libraries = Files.createDirectory(home.resolve("own libraries"));
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(libraries.resolve("own.jar")))) {
+            jar.putNextEntry(new JarEntry("META-INF/services/" + KvStoreProvider.class.getName()));
+            jar.write(OwnProvider.class.getName().getBytes(StandardCharsets.UTF_8));
+        }
+        String classPath = Path.of("target/test-classes").toAbsolutePath() + "::" + libraries + "/*";
+        String url = "own:" + home.resolve("tree");
+        try (KvStore store = KvStores.open("rocksdb:" + home.resolve("tree"))) {
+            ConfigRoot.builder(store)
+                    .message("in my store")
+                    .create(StringValue.of("a"))
+                    .close();
+        }
+        Files.createDirectory(home.resolve("bin"));
+        Files.createDirectory(home.resolve("lib"));
+        copy(Path.of("../dist/archives/bin/revtree"), home.resolve("bin/revtree"));
+        copy(Path.of("../dist/archives/lib/launch.sh"), home.resolve("lib/launch.sh"));
+        Path jar = Files.createSymbolicLink(home.resolve("lib/revtree.jar"), folder.resolve(JAR));
+
+        assertThat(log("./revtree", url, "").err()).contains("unknown scheme 'own:'", "REVTREE_CLASSPATH");
+        assertThat(log("./revtree", url, "absent.jar").err()).contains("REVTREE_CLASSPATH has 'absent.jar'");
+        assertThat(log("./revtree", url, classPath).succeeds().out()).contains("in my store");
+        assertThat(log(home + "/bin/revtree", url, classPath).succeeds().out()).contains("in my store");
+        Files.delete(jar); // JUnit would warn that it leaves the target of the link
+    }
+
+    /** A store that the command's jar lacks. */
+    public static final class OwnProvider implements KvStoreProvider {
+
+        @Override
+        public Set<String> schemes() {
+            return Set.of("own");
+        }
+
+        @Override
+        public List<StoreOption> options() {
+            return List.of();
+        }
+
+        @Override
+        public KvStore open(StoreUrl url) {
+            return KvStores.open("rocksdb:" + url.path());
+        }
+    }
+
+    private static ProgramRun log(String launcher, String url, String classPath) throws Exception {
+        return ProgramRun.of(
+                folder,
+                List.of("sh", launcher, "--store", url, "log"),
+                Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "XDG_CACHE_HOME",
+                        "none",
+                        "REVTREE_CLASSPATH",
+                        classPath));
     }
 
     @Test

@@ -203,7 +203,11 @@ public interface KvStore extends AutoCloseable {
      * name of the changed ref, or the prefix itself if the store does not know which ref it was; in both cases the
      * listener reads the refs that it needs. Hints can be repeated, can come without a change, and one hint can stand
      * for several changes. If hints may have been lost, for example with a connection, a hint for the prefix follows as
-     * soon as possible. So hints must never be the only way to learn of a change.
+     * soon as possible. Hints can still be late, so a caller also reads its refs from time to time.
+     *
+     * <p>That does not make hints optional for a store: <b>one whose engine has no notifications must poll</b> the refs while a listener
+     * is registered, to learn of changes through other handles. {@link RefHints} keeps the listeners and all rules for calling them;
+     * the store only tells it what has changed.
      *
      * <p>A registration gets one hint at a time, in any thread, possibly that of a writer or a client library. So the
      * listener must pass the work to a thread of its own, and must neither block nor call the store. Its exceptions are

@@ -144,7 +144,7 @@ public final class KvStores {
         all.forEach(provider -> schemes.addAll(provider.schemes()));
         String artifact = ARTIFACTS.get(url.scheme());
         String remedy = artifact == null
-                ? "check the spelling, or put the store's artifact on the class path"
+                ? "check the spelling, or put the store's artifact on the class path, which for the command revtree is REVTREE_CLASSPATH"
                 : "add the artifact io.revtree:" + artifact;
         String problems = broken.isEmpty() ? "" : "; providers that could not be loaded: " + String.join("; ", broken);
         return "the store URL begins with the unknown scheme '" + url.scheme() + ":'; the known schemes are "

@@ -90,6 +90,11 @@ final class FileStore implements KvStore {
     }
 
     @Override
+    public boolean isShared() {
+        return false; // MVStore locks the file
+    }
+
+    @Override
     public StoreLimits limits() {
         return LIMITS;
     }
