@@ -41,7 +41,38 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A version-controlled configuration tree in a store, opened on one of its branches ({@code main} by default). Its
- * reads and edits are those of that branch; tags, merges, pruning and verification are here too. Thread-safe.
+ * reads and edits are those of that branch. Thread-safe.
+ *
+ * <pre>{@code
+ * ConfigRoot root = ConfigRoot.builder(store).follow(true).serializable(true).open(Network.getDefaultInstance());
+ * }</pre>
+ *
+ * <p>With these settings, reads {@linkplain Builder#follow follow} other processes, and transactions are
+ * {@linkplain Builder#serializable serializable}. The shorter {@link #open}, {@link #create} and {@link #load(KvStore, Message) load} have
+ * neither.
+ *
+ * <h2>Daily use</h2>
+ *
+ * <ul>
+ *   <li><b>Read:</b> {@link #get(NodePath) get}, {@link #getIfPresent(NodePath) getIfPresent}, {@link #list(ContainerPath) list},
+ *       {@link #find(NodePattern) find}; {@link #head} and {@link #at(String) at} for a snapshot.
+ *   <li><b>Write:</b> {@link #add(ContainerPath, Message) add}, {@link #edit(NodePath, java.util.function.UnaryOperator) edit},
+ *       {@link #remove(NodePath) remove}; {@link #transact} for several edits.
+ *   <li><b>Watch:</b> {@link #watch(NodePattern, Consumer) watch}, {@link #watchState(NodePattern, Consumer) watchState}.
+ *   <li><b>History:</b> {@link #log() log}, {@link #diff(String, String) diff}, {@link #blame}, {@link #revert(String) revert},
+ *       {@link #restore}, {@link #tag(String) tag}, {@link #branch(String, String) branch}, {@link #merge(String) merge}.
+ * </ul>
+ *
+ * <h2>Maintenance</h2>
+ *
+ * <ul>
+ *   <li><b>Space:</b> {@link #prune(Retention) prune}, {@link #collectGarbage() collectGarbage}, {@link #pin}, {@link #compress}.
+ *   <li><b>Damage:</b> {@link #verify() verify}, {@link #repair(KvStore, KvStore) repair}, {@link #repairIndexes},
+ *       {@link #repairRecords}.
+ *   <li><b>Stores:</b> {@link #copy(KvStore, KvStore) copy}, {@link #upgrade}, {@link #formatVersion}.
+ * </ul>
+ *
+ * <h2>Revisions</h2>
  *
  * <p>A revision is named by a branch, a tag, or the id of a commit: all 64 hex digits or at least the first 6. Names
  * are looked up in this order. {@code ~n} behind a name means the n-th commit before it, as in {@code main~2}. Methods

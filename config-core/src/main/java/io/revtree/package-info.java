@@ -1,12 +1,57 @@
 /**
  * The public API of Revtree, a version-controlled tree of protobuf messages.
  *
- * <p>Start with {@link io.revtree.ConfigRoot}: it opens a tree and is its main branch. A
- * {@link io.revtree.ConfigTransaction} groups edits into one commit, a {@link io.revtree.ConfigSnapshot} is the tree at
- * one commit, a {@link io.revtree.ConfigProxy} is a subtree, and a {@link io.revtree.ConfigListener} hears of changes.
- * A {@link io.revtree.CommitCheck} can refuse any commit.
+ * <pre>{@code
+ * static final ContainerPath<Switch> SWITCHES = ContainerPath.of("/switches", Switch.class);
  *
- * <p>All exceptions are unchecked. A caller can handle them as follows:
+ * ConfigRoot root = ConfigRoot.builder(store).follow(true).serializable(true).open(Network.getDefaultInstance());
+ * root.add(SWITCHES, Switch.newBuilder().setName("sw-1").build());
+ * root.edit(SWITCHES.child("sw-1"), sw -> sw.toBuilder().setMtu(9000).build());
+ * root.watch(SWITCHES.each(), event -> event.changes().forEach(change -> push(change.path(), change.after())));
+ * }</pre>
+ *
+ * <h2>Daily use</h2>
+ *
+ * <p>Most programs need only these types:
+ *
+ * <ul>
+ *   <li><b>Open:</b> {@link io.revtree.store.KvStores} opens a store by its URL. {@link io.revtree.ConfigRoot} opens the tree in it, and
+ *       is its main {@link io.revtree.ConfigBranch}.
+ *   <li><b>Address:</b> a {@link io.revtree.ContainerPath} names a container, and a {@link io.revtree.NodePath} a node.
+ *   <li><b>Read:</b> {@link io.revtree.ConfigView} has all reads. A {@link io.revtree.ConfigSnapshot} is the tree at one
+ *       {@link io.revtree.Commit}.
+ *   <li><b>Write:</b> {@link io.revtree.ConfigEditor} has all edits. The {@link io.revtree.ConfigTransaction} of
+ *       {@link io.revtree.ConfigBranch#transact} makes one commit of several.
+ *   <li><b>Watch:</b> a listener gets a {@link io.revtree.TypedEvent} for each commit, until its {@link io.revtree.Registration} is
+ *       closed.
+ * </ul>
+ *
+ * <h2>Further tasks</h2>
+ *
+ * <ul>
+ *   <li><b>Authors and messages:</b> {@link io.revtree.CommitOptions}.
+ *   <li><b>History:</b> {@link io.revtree.ConfigDiff}, {@link io.revtree.LogQuery}.
+ *   <li><b>Merges and previews:</b> {@link io.revtree.Conflict}, {@link io.revtree.PreparedCommit}.
+ *   <li><b>Subtrees, hooks and checks:</b> {@link io.revtree.ConfigProxy}, {@link io.revtree.CommitCheck}.
+ *   <li><b>Schemas:</b> {@link io.revtree.Schema}, {@link io.revtree.Migration}.
+ *   <li><b>Secrets:</b> {@link io.revtree.Keyring}.
+ * </ul>
+ *
+ * <h2>Maintenance</h2>
+ *
+ * <p>The command line does these tasks too, so few programs call them. {@link io.revtree.ConfigRoot} lists their methods.
+ *
+ * <ul>
+ *   <li><b>Pruning and garbage collection:</b> {@link io.revtree.Retention}, {@link io.revtree.ScheduledPruning},
+ *       {@link io.revtree.CollectOptions}.
+ *   <li><b>Verification and repair:</b> {@link io.revtree.Verification}.
+ *   <li><b>Monitoring:</b> {@link io.revtree.ConfigObserver}, {@link io.revtree.RootStatistics}.
+ * </ul>
+ *
+ * <h2>Exceptions</h2>
+ *
+ * <p>All exceptions are unchecked. Those of the tree and of its store extend {@link io.revtree.store.RevtreeException}, and
+ * {@link io.revtree.FaultKind} classifies them. A caller can handle them as follows:
  *
  * <ul>
  *   <li><b>Correct the request:</b> {@link io.revtree.InvalidPathException}, {@link io.revtree.InvalidNameException},
