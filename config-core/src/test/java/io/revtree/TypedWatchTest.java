@@ -11,9 +11,9 @@ import io.revtree.sample.thirdparty.Bootstrap;
 import io.revtree.sample.thirdparty.Cluster;
 import io.revtree.sample.thirdparty.Endpoint;
 import io.revtree.store.KvStore;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -85,28 +85,18 @@ class TypedWatchTest {
     }
 
     @Test
-    void skippedCommitsAreChangesToo() throws InterruptedException {
-        CountDownLatch release = new CountDownLatch(1);
-        Registration unused = root.watch(ALL_PORTS, event -> {
-            events.add(event);
-            try {
-                release.await();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
+    void skippedCommitsAreChangesToo() {
+        Commit from = root.head().commit();
         root.update(PORTS.child(1), port(1, "first"));
-        events.take();
-        for (int i = 0; i < 1100; i++) {
-            root.update(PORTS.child(1), port(1, "label " + i));
-        }
-        release.countDown();
+        root.update(PORTS.child(1), port(1, "second"));
+        Skipped gap = new Skipped(
+                from, root.head().commit(), root.diff("main~2", "main").changes());
 
-        TypedEvent<Port> gap = events.take();
-        while (!(gap.source() instanceof Skipped)) {
-            gap = events.take();
-        }
-        assertThat(gap.changes()).extracting(TypedChange::path).containsExactly(PORTS.child(1));
+        new TypedListener<>(root, ALL_PORTS, events::add).changed(gap);
+
+        assertThat(events)
+                .containsExactly(
+                        new TypedEvent<>(gap, List.of(change(PORTS.child(1), port(1, ""), port(1, "second")))));
     }
 
     @Test

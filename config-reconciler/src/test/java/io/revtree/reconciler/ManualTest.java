@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
+import io.revtree.ContainerPath;
 import io.revtree.Migration;
 import io.revtree.Schema;
 import io.revtree.campus.Profile;
@@ -156,13 +157,10 @@ class ManualTest extends Campuses {
                 .addDevices(Device.newBuilder().setId("a/1").setVlan(7))
                 .build();
         try (ConfigRoot root = ConfigRoot.create(store, network)) {
-            root.transactVoid(tx -> {
-                tx.require("/devices");
-                for (Device device : tx.list("/devices", Device.class)) {
-                    tx.setField(
-                            ConfigPath.format("/devices/{}", device.getId()),
-                            "segment",
-                            String.valueOf(device.getVlan()));
+            ContainerPath<Device> devices = ContainerPath.of("/devices", Device.class);
+            root.with(CommitOptions.standard().serializable()).transactVoid(tx -> {
+                for (Device device : tx.list(devices)) {
+                    tx.setField(devices.child(device.getId()), "segment", String.valueOf(device.getVlan()));
                 }
             });
         }
@@ -178,6 +176,28 @@ class ManualTest extends Campuses {
                         Device.newBuilder().setId("a/1").setSegment("7").build().toByteString());
         assertIsInTheManual("releasing.md", "### Copying the values");
         assertIsInTheManual("releasing.md", "### Removing the old field");
+    }
+
+    @Test
+    void theCopyForALargeTreeHasTheDevicesOfOtherInstances() throws IOException {
+        ContainerPath<Device> devices = ContainerPath.of("/devices", Device.class);
+        try (ConfigRoot root = ConfigRoot.create(store, Network.getDefaultInstance());
+                ConfigRoot other = ConfigRoot.load(store, Network.getDefaultInstance())) {
+            other.add(devices, Device.newBuilder().setId("late/1").setVlan(7).build());
+
+            root.refresh()
+                    .find(devices.each())
+                    .forEach(found -> root.edit(
+                            found.getKey(),
+                            device -> device.toBuilder()
+                                    .setSegment(String.valueOf(device.getVlan()))
+                                    .build()));
+
+            assertThat(other.refresh().list(devices))
+                    .extracting(Device::getSegment)
+                    .containsExactly("7");
+        }
+        assertIsInTheManual("releasing.md", "In a large or busy tree");
     }
 
     private static void assertIsInTheManual(String guide, String heading) throws IOException {

@@ -3,7 +3,10 @@ package io.revtree.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
-import io.revtree.ConfigTransaction;
+import io.revtree.ContainerPath;
+import io.revtree.NodePath;
+import io.revtree.Registration;
+import io.revtree.TypedChange;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Device;
 import io.revtree.examples.access.Network;
@@ -16,71 +19,67 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of the library in its guide and in the README, and checks that the pages show the same code. */
+/** Runs the examples of the library in its guides and in the README, and checks that the pages show the same code. */
+@Timeout(300)
 class LibraryPageTest {
 
-    private static final Path LIBRARY = Path.of("../docs/guides/library.md");
     private static final Path THIS_FILE = Path.of("src/test/java/io/revtree/examples/LibraryPageTest.java");
 
+    static final ContainerPath<Adapter> ADAPTERS = ContainerPath.of("/adapters", Adapter.class);
+    static final ContainerPath<Device> DEVICES = ContainerPath.of("/devices", Device.class);
+
     @Test
-    void theExamplesWork(@TempDir Path folder) {
+    void theExamplesOfTheGuideWork(@TempDir Path folder) throws IOException {
         String url = "rocksdb:" + folder.resolve("inventory");
-        // begin of the first example
         try (KvStore store = KvStores.open(url);
-                ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance())) {
+                ConfigRoot root = ConfigRoot.builder(store)
+                        .follow(true)
+                        .serializable(true)
+                        .open(Network.getDefaultInstance())) {
+            NodePath<Adapter> xgs = ADAPTERS.child("olt-xgs");
             root.add(
-                    "/adapters",
+                    ADAPTERS,
                     Adapter.newBuilder().setId("olt-xgs").setVersion("2.0").build());
             root.tag("before-upgrade");
-            root.update(
-                    "/adapters/olt-xgs",
-                    Adapter.newBuilder().setId("olt-xgs").setVersion("2.1").build());
+            root.edit(xgs, adapter -> adapter.toBuilder().setVersion("2.1").build());
             root.diff("before-upgrade", "main").changes(); // what changed?
-            root.restore("/adapters/olt-xgs", "before-upgrade"); // undo it, for this adapter alone
-            // end of the first example
+            root.restore(xgs.toString(), "before-upgrade"); // undo it, for this adapter alone
 
-            assertThat(root.get("/adapters/olt-xgs", Adapter.class).getVersion())
-                    .isEqualTo("2.0");
-            // begin of the second example
-            try (ConfigTransaction tx = root.begin()) { // closing without a commit cancels
-                Adapter adapter = tx.get("/adapters/olt-xgs", Adapter.class);
-                tx.update(
-                        "/adapters/olt-xgs",
-                        adapter.toBuilder().setVersion("2.1").build());
-                tx.message("upgrade the XGS adapter").commit();
-            }
+            assertThat(root.get(xgs).getVersion()).isEqualTo("2.0");
 
-            Network before = root.at("before-upgrade").getDeep("/", Network.class); // the whole tree as it was
-            // end of the second example
+            root.transactVoid(
+                    tx -> { // runs again if another commit changes what it has read
+                        Adapter adapter = tx.get(xgs);
+                        tx.update(xgs, adapter.toBuilder().setVersion("2.1").build());
+                        tx.message("upgrade the XGS adapter");
+                    });
 
-            assertThat(before.getAdapters(0).getVersion()).isEqualTo("2.0");
-            assertThat(root.diff("before-upgrade", "main").changes())
-                    .singleElement()
-                    .satisfies(change -> assertThat(change.path()).isEqualTo("/adapters/olt-xgs"));
+            Optional<Adapter> before = root.at("before-upgrade").getIfPresent(xgs); // the adapter as it was
+
+            assertThat(before.map(Adapter::getVersion)).contains("2.0");
+            assertThat(root.get(xgs).getVersion()).isEqualTo("2.1");
+            assertThat(root.head().commit().message()).isEqualTo("upgrade the XGS adapter");
         }
-    }
-
-    @Test
-    void thePageShowsTheTestedExamples() throws IOException {
-        String[] blocks = Files.readString(LIBRARY).split("```java\n", -1);
-
-        assertThat(testedExample("first") + "}")
-                .isEqualToIgnoringWhitespace(between(blocks[1], "", "```\n").replace("\"rocksdb:./inventory\"", "url"));
-        assertThat(testedExample("second")).isEqualToIgnoringWhitespace(between(blocks[2], "", "```\n"));
+        assertIsTested("docs/guides/library.md", 1);
+        assertIsTested("docs/guides/library.md", 2);
     }
 
     @Test
     void theControllerOfTheReadmeConfiguresBothDevices(@TempDir Path folder) throws Exception {
         String url = "rocksdb:" + folder.resolve("inventory");
         Map<String, Device> devices = new ConcurrentHashMap<>();
-        // begin of the README example
         try (KvStore store = KvStores.open(url);
-                ConfigRoot root = ConfigRoot.open(store, Network.getDefaultInstance());
-                Reconciler push = Reconciler.builder(root, "push", "/devices/*", Device.class)
+                ConfigRoot root = ConfigRoot.builder(store)
+                        .follow(true)
+                        .serializable(true)
+                        .open(Network.getDefaultInstance());
+                Reconciler push = Reconciler.builder(root, "push", DEVICES.each())
                         .start(target -> {
                             if (target.isRemoved()) {
                                 devices.remove(target.path());
@@ -89,33 +88,56 @@ class LibraryPageTest {
                             }
                         })) {
             root.transactVoid(tx -> {
+                int vlan = tx.stream(DEVICES).mapToInt(Device::getVlan).max().orElse(0) + 1;
                 tx.add(
-                        "/devices",
-                        Device.newBuilder().setId("olt-01").setVlan(7).build());
+                        DEVICES,
+                        Device.newBuilder().setId("olt-01").setVlan(vlan).build());
                 tx.add(
-                        "/devices",
-                        Device.newBuilder().setId("olt-02").setVlan(7).build());
+                        DEVICES,
+                        Device.newBuilder().setId("olt-02").setVlan(vlan).build());
             });
             Arrival arrival = root.reconcilers().await(push.name(), "main", Duration.ofMinutes(1));
-            // end of the README example
+
             assertThat(arrival.isComplete()).isTrue();
             assertThat(devices).containsOnlyKeys("/devices/olt-01", "/devices/olt-02");
+            assertThat(devices.values()).extracting(Device::getVlan).containsOnly(1);
         }
-
-        String shown = between(Files.readString(Path.of("../README.md")), "```java\n", "```\n");
-        assertThat(testedExample("README") + "}")
-                .isEqualToIgnoringWhitespace(shown.replace("\"rocksdb:./inventory\"", "url"));
+        assertIsTested("README.md", 1);
     }
 
-    private static String testedExample(String which) throws IOException {
-        return between(
-                Files.readString(THIS_FILE),
-                "// begin of the " + which + " example\n",
-                "// end of the " + which + " example\n");
+    @Test
+    void theListenerOfTheGuideKeepsAllDevices() throws Exception {
+        Map<NodePath<Device>, Device> cache = new ConcurrentHashMap<>();
+        Device first = Device.newBuilder().setId("a/1").build();
+        Device second = Device.newBuilder().setId("a/2").build();
+        try (KvStore store = KvStores.open("memory:");
+                ConfigRoot root = ConfigRoot.create(
+                        store, Network.newBuilder().addDevices(first).build())) {
+            Registration watching = root.watchState(DEVICES.each(), event -> {
+                if (event.isResync()) {
+                    cache.clear();
+                }
+                for (TypedChange<Device> change : event.changes()) {
+                    cache.compute(change.path(), (path, old) -> change.after().orElse(null));
+                }
+            });
+            root.add(DEVICES, second);
+            root.remove(DEVICES.child("a/1"));
+            while (!root.head().commit().id().equals(root.position(watching))) {
+                Thread.yield();
+            }
+
+            assertThat(cache).isEqualTo(Map.of(DEVICES.child("a/2"), second));
+        }
+        assertIsTested("docs/guides/watching.md", 1);
     }
 
-    private static String between(String text, String begin, String end) {
-        int from = text.indexOf(begin) + begin.length();
-        return text.substring(from, text.indexOf(end, from));
+    /** Checks that this file has each paragraph of a block of Java. A test goes on before the last brace of an example. */
+    private static void assertIsTested(String page, int block) throws IOException {
+        String shown = Files.readString(Path.of("..", page))
+                .split("```java\n", -1)[block]
+                .split("(?m)^(}\n)?```", -1)[0]
+                .replace("\"rocksdb:./inventory\"", "url");
+        assertThat(Files.readString(THIS_FILE)).containsIgnoringWhitespaces(shown.split("\n\n", -1));
     }
 }

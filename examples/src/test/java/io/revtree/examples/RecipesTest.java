@@ -6,13 +6,14 @@ import io.revtree.Commit;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigEvent;
-import io.revtree.ConfigPath;
 import io.revtree.ConfigProxy;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
+import io.revtree.ContainerPath;
 import io.revtree.FaultKind;
 import io.revtree.MergeChoice;
 import io.revtree.NodeNotFoundException;
+import io.revtree.NodePath;
 import io.revtree.RevisionId;
 import io.revtree.Schema;
 import io.revtree.examples.access.Adapter;
@@ -28,7 +29,14 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -42,6 +50,10 @@ class RecipesTest {
     private static final Path PAGE = Path.of("../docs/guides/recipes.md");
     private static final Path THIS_FILE = Path.of("src/test/java/io/revtree/examples/RecipesTest.java");
 
+    static final ContainerPath<Adapter> ADAPTERS = ContainerPath.of("/adapters", Adapter.class);
+    static final ContainerPath<Device> DEVICES = ContainerPath.of("/devices", Device.class);
+    static final NodePath<Adapter> OLT = ADAPTERS.child("olt");
+
     private static final Network INITIAL = Network.newBuilder()
             .addAdapters(Adapter.newBuilder().setId("olt").setVersion("2.0"))
             .addDevices(Device.newBuilder()
@@ -53,52 +65,58 @@ class RecipesTest {
     @Test
     void theRecipesWork() {
         try (KvStore store = KvStores.open("memory:");
-                ConfigRoot root = ConfigRoot.create(store, INITIAL)) {
-            root.edit(
-                    "/adapters/olt",
-                    Adapter.class,
-                    adapter -> adapter.toBuilder().setVersion("2.1").build());
+                ConfigRoot root = open(store, INITIAL)) {
+            root.edit(OLT, adapter -> adapter.toBuilder().setVersion("2.1").build());
             assertThat(version(root)).isEqualTo("2.1");
 
             Adapter edited = Adapter.newBuilder().setId("olt").setVersion("2.2").build();
             String read = root.head().commit().id().toString(); // the client keeps it while its user edits
             try (ConfigTransaction tx = root.begin(read)) {
-                tx.update("/adapters/olt", edited);
+                tx.update(OLT, edited);
                 tx.commit(); // merged with what others changed meanwhile
             }
             assertThat(version(root)).isEqualTo("2.2");
 
-            RevisionId etag = root.head().revision("/adapters/olt", 0);
+            RevisionId etag = root.head().revision(OLT.toString(), 0);
             root.transactVoid(tx -> {
-                tx.require("/adapters/olt", 0, etag); // a conflict if the adapter has other fields by now
-                tx.update("/adapters/olt", edited);
+                tx.require(OLT.toString(), 0, etag); // a conflict if the adapter has other fields by now
+                tx.update(OLT, edited);
             });
 
             ConfigBranch asAnna =
                     root.with(CommitOptions.standard().author("anna").message("ticket 4711"));
-            asAnna.update("/adapters/olt", edited);
+            asAnna.update(OLT, edited);
 
             ConfigBranch next = root.branch("next", "main");
-            next.add("/adapters", Adapter.newBuilder().setId("onu").build());
+            next.add(ADAPTERS, Adapter.newBuilder().setId("onu").build());
             root.merge("next", conflict -> MergeChoice.THEIRS);
             assertThat(root.exists("/adapters/onu")).isTrue();
 
-            try (Stream<ConfigEvent> history = root.history("/adapters/olt")) {
+            try (Stream<ConfigEvent> history = root.history(OLT.toString())) {
                 history.limit(10).forEach(event -> log.info("{}", event));
             }
-            Commit version = root.blame("/adapters/olt").get("version"); // who set this field, when, and why
+            Commit version = root.blame(OLT.toString()).get("version"); // who set this field, when, and why
             assertThat(version).extracting(Commit::author).isNotEqualTo("");
             log.info("{}", root.diff("main~1", "main")); // ~ /adapters/olt version: "2.0" -> "2.1"
 
-            String path = ConfigPath.format("/devices/{}/ports/{}", "ge-0/0/1", 7);
-            assertThat(path).isEqualTo("/devices/ge-0%2F0%2F1/ports/7");
+            root.transactVoid(tx -> tx.find(DEVICES.each().each("ports", Port.class))
+                    .forEach(port -> {
+                        String device = DEVICES.childContaining(port.getKey()).key();
+                        tx.setField(
+                                port.getKey(),
+                                "label",
+                                device + " port " + port.getValue().getPortNo());
+                    }));
+            assertThat(root.list("/devices/onu-1/ports", Port.class))
+                    .extracting(Port::getLabel)
+                    .containsExactly("onu-1 port 1", "onu-1 port 2");
 
-            try (ConfigProxy device = root.proxy("/devices/onu-1")) { // paths begin at the device
+            ContainerPath<Port> ports = ContainerPath.of("/ports", Port.class); // paths begin at the device
+            try (ConfigProxy device = root.proxy(DEVICES.child("onu-1"))) {
                 device.edit(
-                        "/ports/1",
-                        Port.class,
+                        ports.child(1),
                         port -> port.toBuilder().setLabel("uplink").build());
-                device.with(CommitOptions.standard().author("anna")).remove("/ports/2");
+                device.with(CommitOptions.standard().author("anna")).remove(ports.child(2));
             }
             assertThat(root.list("/devices/onu-1/ports", Port.class))
                     .singleElement()
@@ -110,13 +128,13 @@ class RecipesTest {
     @Test
     void aRebaseDecidesAConflictForTheTransaction() {
         try (KvStore store = KvStores.open("memory:");
-                ConfigRoot root = ConfigRoot.create(store, INITIAL)) {
+                ConfigRoot root = open(store, INITIAL)) {
             String read = root.head().commit().id().toString();
             root.setField("/adapters/olt", "version", "2.1");
             Adapter edited = Adapter.newBuilder().setId("olt").setVersion("2.2").build();
 
             try (ConfigTransaction tx = root.begin(read)) {
-                tx.update("/adapters/olt", edited);
+                tx.update(OLT, edited);
                 tx.rebase("main", conflict -> MergeChoice.THEIRS); // the edits of this transaction win
                 tx.commit();
             }
@@ -137,9 +155,9 @@ class RecipesTest {
                 root.setField("/adapters/olt", "version", "2.1");
                 root.setField("/adapters/olt", "version", "2.2");
 
-                Adapter previous = root.at("main~1").get("/adapters/olt", Adapter.class);
+                Adapter previous = root.at("main~1").get(OLT);
                 Adapter atIncident =
-                        root.at(Instant.parse("2025-06-01T12:00:00Z")).get("/adapters/olt", Adapter.class);
+                        root.at(Instant.parse("2025-06-01T12:00:00Z")).get(OLT);
 
                 assertThat(previous.getVersion()).isEqualTo("2.1");
                 assertThat(atIncident.getVersion()).isEqualTo("2.0");
@@ -147,8 +165,46 @@ class RecipesTest {
         }
     }
 
+    private static ConfigRoot open(KvStore store, Network initial) {
+        ConfigRoot root =
+                ConfigRoot.builder(store).follow(true).serializable(true).open(initial);
+        return root;
+    }
+
+    private static int allocate(ConfigRoot root, String id) {
+        int vlan = root.transact(tx -> {
+            Set<Integer> used = tx.stream(DEVICES).map(Device::getVlan).collect(Collectors.toSet());
+            int free = IntStream.rangeClosed(1, 4094)
+                    .filter(each -> !used.contains(each))
+                    .findFirst()
+                    .orElseThrow();
+            tx.add(DEVICES, Device.newBuilder().setId(id).setVlan(free).build());
+            return free;
+        });
+        return vlan;
+    }
+
+    @Test
+    void concurrentAllocationsOfTwoRootsGetDifferentNumbers() throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(8);
+        try (KvStore store = KvStores.open("memory:");
+                ConfigRoot one = open(store, INITIAL);
+                ConfigRoot other = open(store, INITIAL)) {
+            List<Callable<Integer>> calls = IntStream.range(0, 16)
+                    .<Callable<Integer>>mapToObj(i -> () -> allocate(i % 2 == 0 ? one : other, "rack/" + i))
+                    .toList();
+
+            assertThat(threads.invokeAll(calls))
+                    .map(Future::get)
+                    .containsExactlyInAnyOrderElementsOf(
+                            IntStream.rangeClosed(1, 16).boxed().toList());
+        } finally {
+            threads.shutdown();
+        }
+    }
+
     private static String version(ConfigRoot root) {
-        return root.get("/adapters/olt", Adapter.class).getVersion();
+        return root.get(OLT).getVersion();
     }
 
     private static int status(Throwable fault) {

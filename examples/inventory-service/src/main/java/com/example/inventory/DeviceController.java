@@ -3,16 +3,18 @@ package com.example.inventory;
 import io.revtree.Commit;
 import io.revtree.CommitId;
 import io.revtree.ConfigEvent;
-import io.revtree.ConfigListener;
-import io.revtree.ConfigPath;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigSnapshot;
+import io.revtree.ContainerPath;
+import io.revtree.NodePath;
 import io.revtree.Registration;
 import io.revtree.RevisionId;
+import io.revtree.TypedEvent;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
@@ -33,6 +35,8 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 @RestController
 class DeviceController {
 
+    private static final ContainerPath<Device> DEVICES = ContainerPath.of("/devices", Device.class);
+
     private final ConfigRoot root;
     private final Set<SseEmitter> streams = ConcurrentHashMap.newKeySet();
 
@@ -40,36 +44,34 @@ class DeviceController {
         this.root = root;
     }
 
-    private static String path(String id) {
-        return ConfigPath.format("/devices/{}", id);
-    }
-
     @GetMapping("/devices")
     List<Device> list() {
-        return root.list("/devices", Device.class);
+        return root.list(DEVICES);
     }
 
     @PostMapping("/devices")
     @ResponseStatus(HttpStatus.CREATED)
     void add(@RequestBody Device device) {
-        root.add("/devices", device);
+        root.add(DEVICES, device);
     }
 
     @GetMapping("/devices/{id}")
     ResponseEntity<Device> get(@PathVariable String id) {
+        NodePath<Device> path = DEVICES.child(id);
         ConfigSnapshot now = root.head();
-        return ResponseEntity.ok().eTag(now.revision(path(id), 0).toString()).body(now.get(path(id), Device.class));
+        return ResponseEntity.ok().eTag(now.revision(path.toString(), 0).toString()).body(now.get(path));
     }
 
     /** Answers 412 if the device has changed since the client read it. */
     @PutMapping("/devices/{id}")
     void update(@PathVariable String id, @RequestHeader("If-Match") RevisionId etag, @RequestBody Device device) {
-        root.transactVoid(tx -> tx.require(path(id), 0, etag).update(path(id), device));
+        NodePath<Device> path = DEVICES.child(id);
+        root.transactVoid(tx -> tx.require(path.toString(), 0, etag).update(path, device));
     }
 
     @GetMapping("/devices/{id}/history")
     List<ConfigEvent> history(@PathVariable String id) {
-        try (Stream<ConfigEvent> events = root.history(path(id))) {
+        try (Stream<ConfigEvent> events = root.history(DEVICES.child(id).toString())) {
             return events.limit(100).toList();
         }
     }
@@ -77,8 +79,9 @@ class DeviceController {
     /** Takes back the newest change of a device. Doing it again brings the change back. */
     @PostMapping("/devices/{id}/undo")
     void undo(@PathVariable String id) {
-        try (Stream<Commit> log = root.log(path(id))) {
-            log.findFirst().ifPresent(newest -> root.restore(path(id), newest.id() + "~1"));
+        String path = DEVICES.child(id).toString();
+        try (Stream<Commit> log = root.log(path)) {
+            log.findFirst().ifPresent(newest -> root.restore(path, newest.id() + "~1"));
         }
     }
 
@@ -89,10 +92,10 @@ class DeviceController {
     @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     SseEmitter events(@RequestHeader(name = "Last-Event-ID", required = false) String last) {
         SseEmitter stream = new SseEmitter();
-        ConfigListener listener = event -> send(stream, event);
+        Consumer<TypedEvent<Device>> listener = event -> send(stream, event.source());
         Registration watch = last == null
-                ? root.watchState("/devices/*", listener)
-                : root.watch("/devices/*", CommitId.parse(last), listener);
+                ? root.watchState(DEVICES.each(), listener)
+                : root.watch(DEVICES.each(), CommitId.parse(last), listener);
         streams.add(stream);
         stream.onTimeout(stream::complete);
         stream.onCompletion(() -> {
