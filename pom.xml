@@ -77,7 +77,6 @@
     <version.cel>0.14.0</version.cel>
     <version.checker-qual>4.4.0</version.checker-qual>
     <version.commons-pool2>2.13.1</version.commons-pool2>
-    <version.consul-client>1.12.1</version.consul-client>
     <version.errorprone-annotations>2.53.0</version.errorprone-annotations>
     <version.fastcsv>4.4.0</version.fastcsv>
     <!-- The newest one of which grpc-servlet-jakarta is to be had. All modules of gRPC must have one version. -->
@@ -100,6 +99,7 @@
     <version.lettuce>7.9.0.RELEASE</version.lettuce>
     <version.netty>4.2.21.Final</version.netty>
     <version.nimbus-jose>10.10</version.nimbus-jose>
+    <version.okhttp>5.4.0</version.okhttp>
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.36.2</version.protobuf>
     <version.protovalidate>1.3.0</version.protovalidate>
@@ -476,9 +476,9 @@
         <version>${version.hdrhistogram}</version>
       </dependency>
       <dependency>
-        <groupId>org.kiwiproject</groupId>
-        <artifactId>consul-client</artifactId>
-        <version>${version.consul-client}</version>
+        <groupId>com.squareup.okhttp3</groupId>
+        <artifactId>okhttp-jvm</artifactId>
+        <version>${version.okhttp}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

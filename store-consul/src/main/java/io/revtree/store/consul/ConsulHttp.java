@@ -7,25 +7,17 @@ import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import okhttp3.ConnectionPool;
 import okhttp3.Dispatcher;
+import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
-import okhttp3.ResponseBody;
+import okhttp3.Request;
+import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
-import org.kiwiproject.consul.KeyValueClient;
-import org.kiwiproject.consul.model.kv.TxResponse;
-import org.kiwiproject.consul.model.kv.Value;
-import org.kiwiproject.consul.util.Jackson;
-import retrofit2.Call;
-import retrofit2.Response;
-import retrofit2.Retrofit;
-import retrofit2.converter.jackson.JacksonConverterFactory;
 
 /**
  * The HTTP client of a store. Requests run in the calling thread. {@link Servers} chooses the server and sends no write twice, and
@@ -43,12 +35,13 @@ final class ConsulHttp implements AutoCloseable {
     private static final int IDLE_SECONDS_MAX = 60;
 
     private final ConsulUrl url;
+    private final HttpUrl base;
     private final ConnectionPool connections;
     private final boolean ownsConnections;
     private final Dispatcher running = new Dispatcher();
-    private final KeyValueClient.Api writing;
-    private final KeyValueClient.Api reading;
-    private final KeyValueClient.Api waiting;
+    private final OkHttpClient writing;
+    private final OkHttpClient reading;
+    private final OkHttpClient waiting;
     private volatile boolean reached;
     private volatile boolean accepted; // the token, at least once
     private volatile boolean closed;
@@ -56,6 +49,7 @@ final class ConsulHttp implements AutoCloseable {
     /** @param shared the client of the application, whose connections are used; null for own connections */
     ConsulHttp(ConsulUrl url, @Nullable OkHttpClient shared) {
         this.url = url;
+        base = HttpUrl.get((url.tls() != null ? "https://" : "http://") + url.hosts().get(0)); // Servers replaces the host
         ownsConnections = shared == null;
         connections = shared == null
                 ? new ConnectionPool(IDLE_CONNECTIONS_MAX, IDLE_SECONDS_MAX, TimeUnit.SECONDS)
@@ -80,72 +74,45 @@ final class ConsulHttp implements AutoCloseable {
             builder.sslSocketFactory(
                     url.tls().context().getSocketFactory(), url.tls().trustManager());
         }
-        OkHttpClient client = builder.build();
-        writing = api(client);
+        writing = builder.build();
         // Another server may answer if one hangs, so none gets all the time.
-        reading = api(client.newBuilder()
+        reading = writing.newBuilder()
                 .readTimeout(url.requestTimeout().dividedBy(2))
-                .build());
-        waiting = api(client.newBuilder()
+                .build();
+        waiting = writing.newBuilder()
                 .readTimeout(WAIT.plus(WAIT.dividedBy(16)).plus(url.requestTimeout()))
                 .callTimeout(Duration.ZERO)
-                .build());
-    }
-
-    private KeyValueClient.Api api(OkHttpClient with) {
-        HostPort first = url.hosts().get(0); // a placeholder: Servers chooses
-        return new Retrofit.Builder()
-                .baseUrl((url.tls() != null ? "https://" : "http://") + first + "/v1/")
-                .client(with)
-                .addConverterFactory(JacksonConverterFactory.create(Jackson.MAPPER))
-                .build()
-                .create(KeyValueClient.Api.class);
+                .build();
     }
 
     /** Reads a key consistently; null for an absent one. */
     @Nullable
-    Value read(String key) {
-        List<Value> values = read(reading.getValue(key, consistent()), this::found);
-        return values.isEmpty() ? null : values.get(0);
+    ConsulEntry read(String key) {
+        List<ConsulEntry> entries = get(kv(key), ConsulJson::entries);
+        return entries.isEmpty() ? null : entries.get(0);
     }
 
     /** Reads all keys with this prefix consistently. */
-    List<Value> readAll(String prefix) {
-        Map<String, Object> query = consistent();
-        query.put("recurse", "");
-        return read(reading.getValue(prefix, query), this::found);
+    List<ConsulEntry> readAll(String prefix) {
+        return get(kv(prefix).addQueryParameter("recurse", ""), ConsulJson::entries);
     }
 
     /** Lists all keys with this prefix, or only the keys and folders directly below it. Folders end with a slash. */
     List<String> keys(String prefix, boolean folders) {
-        Map<String, Object> query = consistent();
-        query.put("keys", "");
-        if (folders) {
-            query.put("separator", "/");
-        }
-        return read(reading.getKeys(prefix, query), this::found);
+        HttpUrl.Builder to = kv(prefix).addQueryParameter("keys", "");
+        return get(folders ? to.addQueryParameter("separator", "/") : to, ConsulJson::keys);
     }
 
     /** Reads in a transaction: consistently, or whatever the server has that considers itself the leader. */
-    List<Value> read(List<ConsulOperation> operations, boolean consistently) {
+    List<ConsulEntry> read(List<ConsulOperation> operations, boolean consistently) {
         return read(
-                reading.performTransaction(
-                        Transaction.reading(operations, url.place()), consistently ? consistent() : Map.of()),
-                response -> {
-                    if (!response.isSuccessful()) {
-                        throw refused(response, false);
-                    }
-                    return values(body(response, false));
-                });
+                request(Transaction.reading(operations, url.place()), consistently),
+                response -> parse(response, ConsulJson::results, false));
     }
 
     /** Writes in a transaction without conditions. Returns the written keys, without values. */
-    List<Value> put(List<ConsulOperation> operations) {
-        Response<TxResponse> response = transact(operations);
-        if (response.isSuccessful()) {
-            return values(body(response, true));
-        }
-        throw refused(response, true);
+    List<ConsulEntry> put(List<ConsulOperation> operations) {
+        return write(operations, response -> parse(response, ConsulJson::results, true));
     }
 
     /**
@@ -154,55 +121,77 @@ final class ConsulHttp implements AutoCloseable {
      * @return the written keys, without values; null if a condition failed and nothing was written
      */
     @Nullable
-    List<Value> putIf(List<ConsulOperation> operations) {
-        Response<TxResponse> response = transact(operations);
-        if (response.isSuccessful()) {
-            return values(body(response, true));
-        }
-        String text = text(response);
-        if (response.code() == ConsulFaults.CONFLICT && !ConsulFaults.isDenied(text)) {
-            return null;
-        }
-        throw refused(response, text, true);
-    }
-
-    private Response<TxResponse> transact(List<ConsulOperation> operations) {
-        // Consistent, since Consul treats a transaction with conditions only as a read.
-        return send(writing.performTransaction(Transaction.writing(operations, url.place()), consistent()), true);
+    List<ConsulEntry> putIf(List<ConsulOperation> operations) {
+        Optional<List<ConsulEntry>> written = write(
+                operations,
+                response -> response.code() == ConsulFaults.CONFLICT && !ConsulFaults.isDenied(text(response))
+                        ? Optional.empty()
+                        : Optional.of(parse(response, ConsulJson::results, true)));
+        return written.orElse(null);
     }
 
     /** Waits for a write to a key with this prefix after an index, then reads all of them. Does not wait for index 0. */
     Reading await(String prefix, long index) {
-        Map<String, Object> query = new HashMap<>();
-        query.put("recurse", "");
+        HttpUrl.Builder to = kv(prefix).addQueryParameter("recurse", "");
         if (index > 0) {
-            query.put("index", index);
-            query.put("wait", WAIT.toSeconds() + "s");
+            to.addQueryParameter("index", String.valueOf(index)).addQueryParameter("wait", WAIT.toSeconds() + "s");
         }
-        Response<List<Value>> response = send(waiting.getValue(prefix, query), false);
-        List<Value> values = found(response);
-        String at = response.headers().get("X-Consul-Index");
-        return new Reading(values, at == null || !at.matches("[0-9]{1,18}") ? 0 : Long.parseLong(at));
+        return send(waiting, new Request.Builder().url(to.build()).build(), false, response -> {
+            String at = response.header("X-Consul-Index");
+            return new Reading(
+                    found(response, ConsulJson::entries),
+                    at == null || !at.matches("[0-9]{1,18}") ? 0 : Long.parseLong(at));
+        });
     }
 
     /** The keys with a prefix, and the index from which to wait for the next write. */
-    record Reading(List<Value> values, long index) {}
+    record Reading(List<ConsulEntry> entries, long index) {}
+
+    /** A reader of a response. */
+    @FunctionalInterface
+    private interface Receiver<T> {
+        T receive(Response response) throws IOException;
+    }
+
+    private HttpUrl.Builder kv(String key) {
+        return base.newBuilder().addPathSegments("v1/kv/" + key);
+    }
+
+    private Request request(Transaction transaction, boolean consistently) {
+        HttpUrl.Builder to = base.newBuilder().addPathSegments("v1/txn");
+        return new Request.Builder()
+                .url(consistently ? consistent(to) : to.build())
+                .put(transaction)
+                .build();
+    }
+
+    private static HttpUrl consistent(HttpUrl.Builder to) {
+        return to.addQueryParameter("consistent", "").build();
+    }
+
+    private <T> List<T> get(HttpUrl.Builder to, ConsulJson.Parser<List<T>> parser) {
+        return read(new Request.Builder().url(consistent(to)).build(), response -> found(response, parser));
+    }
 
     /** Sends a read, and repeats it while another try may succeed. Until a server was reached, a refused connection counts. */
-    private <T, R> R read(Call<T> call, Function<Response<T>, R> result) {
-        ReadRetries.Attempt<R> attempt = remaining -> result.apply(send(call.clone(), false));
+    private <T> T read(Request request, Receiver<T> receiver) {
+        ReadRetries.Attempt<T> attempt = remaining -> send(reading, request, false, receiver);
         return reached
                 ? ReadRetries.read(url.requestTimeout(), attempt)
                 : ReadRetries.open(url.requestTimeout(), attempt);
     }
 
-    private <T> Response<T> send(Call<T> call, boolean write) {
+    private <T> T write(List<ConsulOperation> operations, Receiver<T> receiver) {
+        // Consistent, since Consul treats a transaction with conditions only as a read.
+        return send(writing, request(Transaction.writing(operations, url.place()), true), true, receiver);
+    }
+
+    private <T> T send(OkHttpClient client, Request request, boolean write, Receiver<T> receiver) {
         checkOpen();
-        try {
-            Response<T> response = call.execute();
+        try (Response response = client.newCall(request).execute()) {
             reached = true;
             accepted |= response.isSuccessful();
-            return response;
+            return receiver.receive(response);
         } catch (FailedRequest e) {
             throw closed && !(write && e.sent()) ? closed() : ConsulFaults.none(e, write, reached);
         } catch (IOException e) {
@@ -214,59 +203,27 @@ final class ConsulHttp implements AutoCloseable {
         }
     }
 
-    private <T> List<T> found(Response<List<T>> response) {
+    private <T> List<T> found(Response response, ConsulJson.Parser<List<T>> parser) throws IOException {
+        return response.code() == ConsulFaults.NOT_FOUND && response.header("X-Consul-Index") != null
+                ? List.of()
+                : parse(response, parser, false);
+    }
+
+    /** Parses a successful response, and throws the exception for any other. */
+    private <T> T parse(Response response, ConsulJson.Parser<T> parser, boolean write) throws IOException {
         if (response.isSuccessful()) {
-            return body(response, false);
+            return ConsulJson.parse(response.body().charStream(), parser);
         }
-        if (response.code() == ConsulFaults.NOT_FOUND && response.headers().get("X-Consul-Index") != null) {
-            return List.of();
-        }
-        throw refused(response, false);
-    }
-
-    private <T> T body(Response<T> response, boolean write) {
-        T body = response.body();
-        if (body == null) {
-            throw refused(response, "an empty answer", write);
-        }
-        return body;
-    }
-
-    private static List<Value> values(TxResponse response) {
-        return response.results().stream()
-                .flatMap(result -> result.values().stream())
-                .toList();
-    }
-
-    private StoreException refused(Response<?> response, boolean write) {
-        return refused(response, text(response), write);
-    }
-
-    private StoreException refused(Response<?> response, String text, boolean write) {
-        var asked = response.raw().request().url();
+        String text = text(response);
+        HttpUrl asked = response.request().url();
         HostPort server = new HostPort(asked.host(), asked.port());
-        return accepted && ConsulFaults.isUnknownToken(text)
+        throw accepted && ConsulFaults.isUnknownToken(text)
                 ? ConsulFaults.replacedToken(server, text)
                 : ConsulFaults.refused(server, response.code(), text, write, url.prefix());
     }
 
-    private static String text(Response<?> response) {
-        try (ResponseBody body = response.errorBody()) {
-            if (body == null) {
-                return "";
-            }
-            body.source().request(ConsulFaults.TEXT_BYTES_MAX);
-            var buffer = body.source().getBuffer();
-            return buffer.readUtf8(Math.min(buffer.size(), ConsulFaults.TEXT_BYTES_MAX));
-        } catch (IOException e) {
-            return "";
-        }
-    }
-
-    private static Map<String, Object> consistent() {
-        Map<String, Object> query = new HashMap<>();
-        query.put("consistent", "");
-        return query;
+    private static String text(Response response) throws IOException {
+        return response.peekBody(ConsulFaults.TEXT_BYTES_MAX).string();
     }
 
     void checkOpen() {

@@ -5,10 +5,7 @@ import java.util.Base64;
 import okio.Buffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One operation of a Consul transaction, in the JSON of Consul's HTTP API. The class {@code Operation} of consul-client
- * accepts only text as a value.
- */
+/** One operation of a Consul transaction, in the JSON of Consul's HTTP API. */
 final class ConsulOperation {
 
     private static final String TAIL = "}}";

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import org.kiwiproject.consul.model.kv.Value;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +75,7 @@ final class ConsulRefWatch implements AutoCloseable {
                     LOG.info("{} gives hints of refs again", http);
                 }
                 failures = 0;
-                Map<String, Long> written = lastWrites(keys, reading.values());
+                Map<String, Long> written = lastWrites(keys, reading.entries());
                 giveHints(seen, written);
                 seen = written;
                 pause = PACE.minusNanos(System.nanoTime() - begun);
@@ -91,12 +90,12 @@ final class ConsulRefWatch implements AutoCloseable {
     }
 
     /** Returns the index of the last write of each ref. */
-    private static Map<String, Long> lastWrites(ConsulKeys keys, List<Value> refs) {
+    private static Map<String, Long> lastWrites(ConsulKeys keys, List<ConsulEntry> refs) {
         Map<String, Long> now = new HashMap<>();
-        for (Value ref : refs) {
-            String name = keys.refName(ref.getKey());
+        for (ConsulEntry ref : refs) {
+            String name = keys.refName(ref.key());
             if (name != null) {
-                now.put(name, ref.getModifyIndex());
+                now.put(name, ref.index());
             }
         }
         return now;

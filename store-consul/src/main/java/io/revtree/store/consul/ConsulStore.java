@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
-import org.kiwiproject.consul.model.kv.Value;
 
 /**
  * A store in Consul's KV. A publish is one transaction if it fits into one.
@@ -103,11 +102,10 @@ final class ConsulStore implements KvStore {
                 ids.stream().filter(id -> !found.containsKey(id)).distinct().toList();
         if (!absent.isEmpty()) {
             // A new leader may lack them for a moment. A transaction omits keys that the token may not read, so the
-            // first one is
-            // read by itself, which fails in that case.
-            Value first = http.read(keys.blob(absent.get(0)));
+            // first one is read by itself, which fails in that case.
+            ConsulEntry first = http.read(keys.blob(absent.get(0)));
             if (first != null) {
-                found.put(absent.get(0), bytes(first));
+                found.put(absent.get(0), first.value());
             }
             readInto(found, keys, absent.subList(1, absent.size()), true);
         }
@@ -116,16 +114,16 @@ final class ConsulStore implements KvStore {
 
     private void readInto(Map<BlobId, byte[]> found, ConsulKeys keys, List<BlobId> ids, boolean consistently) {
         calls.each(split(ids, READ_BATCH), some -> {
-            for (Value value : values(keys, some, consistently)) {
-                BlobId id = keys.blobId(value.getKey());
+            for (ConsulEntry entry : entries(keys, some, consistently)) {
+                BlobId id = keys.blobId(entry.key());
                 if (id != null) {
-                    found.put(id, bytes(value));
+                    found.put(id, entry.value());
                 }
             }
         });
     }
 
-    private List<Value> values(ConsulKeys keys, List<BlobId> ids, boolean consistently) {
+    private List<ConsulEntry> entries(ConsulKeys keys, List<BlobId> ids, boolean consistently) {
         return http.read(
                 ids.stream().map(id -> ConsulOperation.getTree(keys.blob(id))).toList(), consistently);
     }
@@ -157,8 +155,8 @@ final class ConsulStore implements KvStore {
     public StoreMoment moment() {
         ConsulKeys keys = layout.forWriting();
         try {
-            List<Value> written = http.put(List.of(ConsulOperation.set(keys.moment(), nonce(), NOTHING)));
-            return new StoreMoment(written.get(0).getModifyIndex());
+            List<ConsulEntry> written = http.put(List.of(ConsulOperation.set(keys.moment(), nonce(), NOTHING)));
+            return new StoreMoment(written.get(0).index());
         } catch (UnknownOutcomeException e) {
             throw new StoreUnavailableException("no moment was given, ask again: " + e.getMessage(), e);
         }
@@ -169,9 +167,9 @@ final class ConsulStore implements KvStore {
         http.checkOpen();
         ConsulKeys keys = layout.forReading();
         calls.each(split(List.copyOf(new LinkedHashSet<>(ids)), READ_BATCH), some -> {
-            List<ConsulOperation> deletes = values(keys, some, true).stream()
-                    .filter(value -> value.getModifyIndex() < before.value() && keys.blobId(value.getKey()) != null)
-                    .map(value -> ConsulOperation.deleteCas(value.getKey(), value.getModifyIndex()))
+            List<ConsulOperation> deletes = entries(keys, some, true).stream()
+                    .filter(entry -> entry.index() < before.value() && keys.blobId(entry.key()) != null)
+                    .map(entry -> ConsulOperation.deleteCas(entry.key(), entry.index()))
                     .toList();
             if (!deletes.isEmpty() && http.putIf(deletes) == null) {
                 // One of them has been written again. It stays, and the others are deleted one by one.
@@ -216,12 +214,12 @@ final class ConsulStore implements KvStore {
     }
 
     private RefCache.@Nullable CachedRef read(ConsulKeys keys, String name) {
-        Value value = http.read(keys.ref(name));
-        if (value == null) {
+        ConsulEntry entry = http.read(keys.ref(name));
+        if (entry == null) {
             cache.remove(name);
             return null;
         }
-        return cache.put(name, value.getModifyIndex(), bytes(value));
+        return cache.put(name, entry.index(), entry.value());
     }
 
     @Override
@@ -230,10 +228,10 @@ final class ConsulStore implements KvStore {
         http.checkOpen();
         ConsulKeys keys = layout.forReading();
         Map<String, byte[]> found = new HashMap<>();
-        for (Value value : http.readAll(keys.ref(prefix))) {
-            String name = keys.refName(value.getKey());
+        for (ConsulEntry entry : http.readAll(keys.ref(prefix))) {
+            String name = keys.refName(entry.key());
             if (name != null) {
-                found.put(name, bytes(value));
+                found.put(name, entry.value());
             }
         }
         if (found.isEmpty()) {
@@ -301,7 +299,7 @@ final class ConsulStore implements KvStore {
     }
 
     private boolean written(List<ConsulOperation> operations, String ref, byte @Nullable [] next) {
-        List<Value> written;
+        List<ConsulEntry> written;
         try {
             written = http.putIf(operations);
         } catch (StoreException e) {
@@ -314,7 +312,7 @@ final class ConsulStore implements KvStore {
         if (next == null) {
             cache.remove(ref);
         } else {
-            cache.put(ref, written.get(written.size() - 1).getModifyIndex(), next);
+            cache.put(ref, written.get(written.size() - 1).index(), next);
         }
         return true;
     }
@@ -346,10 +344,6 @@ final class ConsulStore implements KvStore {
         Registration registration = hints.add(prefix, hint);
         watch.start(prefix);
         return registration;
-    }
-
-    private static byte[] bytes(Value value) {
-        return value.getValueAsBytes().orElse(NOTHING);
     }
 
     private static <T> List<List<T>> split(List<T> all, int size) {

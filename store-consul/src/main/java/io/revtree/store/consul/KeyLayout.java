@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.kiwiproject.consul.model.kv.Value;
 
 /**
  * The choice between the two layouts of a tree's keys. A tree that release 0.1 created keeps {@link ConsulKeys#ofRelease01 its
@@ -73,16 +72,16 @@ final class KeyLayout {
             ConsulOperation old = ConsulOperation.getTree(release01.refs());
             ConsulOperation own = ConsulOperation.getTree(keys.ref(LayoutMark.REF));
             current = layoutOf(
-                    http.read(List.of(old, own), true).stream().collect(Collectors.toMap(Value::getKey, ref -> ref)));
+                    http.read(List.of(old, own), true).stream().collect(Collectors.toMap(ConsulEntry::key, ref -> ref)));
             found = current;
         }
         return current;
     }
 
     /** Returns the keys of the tree with these refs; null if there is no tree, or if its guard is missing. */
-    private @Nullable ConsulKeys layoutOf(Map<String, Value> refs) {
-        Value meta = refs.get(release01.ref(LayoutMark.REF));
-        if (meta != null && LayoutMark.isOn(meta.getValueAsBytes().orElse(null))) {
+    private @Nullable ConsulKeys layoutOf(Map<String, ConsulEntry> refs) {
+        ConsulEntry meta = refs.get(release01.ref(LayoutMark.REF));
+        if (meta != null && LayoutMark.isOn(meta.value())) {
             return keys;
         }
         if (refs.containsKey(keys.ref(LayoutMark.REF))) {

@@ -10,7 +10,6 @@ import okhttp3.Interceptor;
 import okhttp3.Request;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
-import retrofit2.Invocation;
 
 /**
  * Chooses the Consul server for each request, and fails over to the others. All requests go to one server while it
@@ -35,7 +34,7 @@ final class Servers implements Interceptor {
 
     @Override
     public Response intercept(Chain chain) throws IOException {
-        Request request = withOwnBody(chain.request());
+        Request request = chain.request();
         boolean once = request.body() != null && request.body().isOneShot();
         List<HostPort> hosts = url.hosts();
         int first = preferred;
@@ -94,19 +93,6 @@ final class Servers implements Interceptor {
         }
     }
 
-    /** Returns the request with the body that Retrofit was given. Retrofit wraps it, and the wrapper loses the mark "send once". */
-    private static Request withOwnBody(Request request) {
-        Invocation call = request.tag(Invocation.class);
-        if (call != null) {
-            for (Object argument : call.arguments()) {
-                if (argument instanceof Transaction transaction) {
-                    return request.newBuilder().put(transaction).build();
-                }
-            }
-        }
-        return request;
-    }
-
     private static boolean mayGoElsewhere(Response response, boolean once) throws IOException {
         int code = response.code();
         if (code < 500 && code != ConsulFaults.TOO_MANY_REQUESTS) {
@@ -118,12 +104,7 @@ final class Servers implements Interceptor {
     }
 
     private Request to(HostPort server, Request request, @Nullable String token, Sent sent) {
-        HttpUrl.Builder to = request.url()
-                .newBuilder()
-                .host(server.host())
-                .port(server.port())
-                // Some proxies refuse an encoded slash. Keys have no segments that a server would treat specially.
-                .encodedPath(request.url().encodedPath().replace("%2F", "/"));
+        HttpUrl.Builder to = request.url().newBuilder().host(server.host()).port(server.port());
         ConsulUrl.Location place = url.place();
         addQuery(to, "dc", place.datacenter());
         addQuery(to, "ns", place.namespace());

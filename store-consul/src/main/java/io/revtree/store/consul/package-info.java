@@ -1,7 +1,4 @@
-/**
- * The store in Consul's KV. It uses the API and the model of consul-client with its own HTTP client, since that of the library may
- * send a compare-and-set twice.
- */
+/** The store in Consul's KV. It calls Consul's HTTP API itself, since client libraries may send a compare-and-set twice. */
 @NullMarked
 package io.revtree.store.consul;
 
