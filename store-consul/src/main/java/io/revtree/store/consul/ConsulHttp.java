@@ -8,11 +8,13 @@ import io.revtree.store.UnknownOutcomeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import okhttp3.ConnectionPool;
 import okhttp3.Dispatcher;
 import okhttp3.HttpUrl;
+import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Request;
@@ -69,6 +71,7 @@ final class ConsulHttp implements AutoCloseable {
                 .followRedirects(false)
                 .followSslRedirects(false)
                 .addInterceptor(new Servers(url, connections::evictAll))
+                .addNetworkInterceptor(ConsulHttp::withoutDelay)
                 .addNetworkInterceptor(Servers::noteSent);
         if (url.tls() != null && shared == null) {
             builder.sslSocketFactory(
@@ -83,6 +86,15 @@ final class ConsulHttp implements AutoCloseable {
                 .readTimeout(WAIT.plus(WAIT.dividedBy(16)).plus(url.requestTimeout()))
                 .callTimeout(Duration.ZERO)
                 .build();
+    }
+
+    /**
+     * Switches Nagle's algorithm off, with which the end of a body above 8 KB waits 40 ms for a delayed ACK. A socket factory would miss
+     * the connections that an application's client has opened.
+     */
+    private static Response withoutDelay(Interceptor.Chain chain) throws IOException {
+        Objects.requireNonNull(chain.connection()).socket().setTcpNoDelay(true);
+        return chain.proceed(chain.request());
     }
 
     /** Reads a key consistently; null for an absent one. */

@@ -141,11 +141,14 @@ class TlsTest {
     void usesTheClientOfAnApplication() throws IOException {
         TlsSettings settings = TlsSettings.of(StoreUrl.parse("x://h?ca=" + folder.resolve("server.pem") + "&cert="
                 + folder.resolve("client.pem") + "&key=" + folder.resolve("client.key")));
+        UsedSockets sockets = new UsedSockets();
         OkHttpClient client = new OkHttpClient.Builder()
+                .eventListener(sockets)
                 .sslSocketFactory(settings.context().getSocketFactory(), settings.trustManager())
                 .build();
         try (KvStore store = ConsulStoreProvider.open(StoreUrl.parse(url("")), client)) {
             assertThat(store.readRef("heads/main")).isNull();
+            sockets.assertNoDelay();
         }
         Request request =
                 new Request.Builder().url(url("").replace("consuls", "https")).build();
