@@ -12,8 +12,8 @@ import java.util.function.Predicate;
  * Repeats reads that a store could not answer, with growing pauses, for as long as one request may take. An election of
  * a leader, a restart or a lost connection then makes a read late instead of failing it.
  *
- * <p>Only for requests that change nothing: a repeated compare-and-set could not tell its own first try from another
- * writer.
+ * <p>An attempt that throws {@link StoreUnavailableException} must have changed nothing: a repeated compare-and-set could not
+ * tell its own first try from another writer.
  */
 public final class ReadRetries {
 

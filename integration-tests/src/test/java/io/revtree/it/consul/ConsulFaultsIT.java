@@ -204,7 +204,7 @@ class ConsulFaultsIT {
             return false;
         } catch (StoreUnavailableException e) {
             return String.valueOf(e.getMessage())
-                            .contains("No cluster leader; nothing was done, try again when its servers")
+                            .contains("No cluster leader; this request was not applied, try again when its servers")
                     && String.valueOf(e.getMessage()).contains("(consul operator raft list-peers)");
         }
     }

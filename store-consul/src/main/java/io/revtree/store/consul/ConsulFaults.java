@@ -43,7 +43,7 @@ final class ConsulFaults {
     static StoreException refused(HostPort server, int code, String text, boolean write, String prefix) {
         String said = said(server, code, text);
         if (isNotApplied(code, text)) {
-            return new StoreUnavailableException(said + "; nothing was done, try again"
+            return new StoreUnavailableException(said + "; this request was not applied, try again"
                     + (code == TOO_MANY_REQUESTS || text.contains("rate limit")
                             ? ", or raise the limits of the server"
                             : " when its servers have elected one (consul operator raft list-peers)"));

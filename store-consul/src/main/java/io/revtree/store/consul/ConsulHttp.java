@@ -22,8 +22,8 @@ import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP client of a store. Requests run in the calling thread. {@link Servers} chooses the server and sends no write twice, and
- * {@link ConsulFaults} makes the exceptions. Reads are repeated until the time of a request is over. Thread-safe.
+ * The HTTP client of a store. Requests run in the calling thread. {@link Servers} chooses the server, and {@link ConsulFaults} makes
+ * the exceptions. A request is repeated until its time is over, but never a write that may have been applied. Thread-safe.
  */
 final class ConsulHttp implements AutoCloseable {
 
@@ -51,7 +51,8 @@ final class ConsulHttp implements AutoCloseable {
     /** @param shared the client of the application, whose connections are used; null for own connections */
     ConsulHttp(ConsulUrl url, @Nullable OkHttpClient shared) {
         this.url = url;
-        base = HttpUrl.get((url.tls() != null ? "https://" : "http://") + url.hosts().get(0)); // Servers replaces the host
+        base = HttpUrl.get(
+                (url.tls() != null ? "https://" : "http://") + url.hosts().get(0)); // Servers replaces the host
         ownsConnections = shared == null;
         connections = shared == null
                 ? new ConnectionPool(IDLE_CONNECTIONS_MAX, IDLE_SECONDS_MAX, TimeUnit.SECONDS)
@@ -193,9 +194,14 @@ final class ConsulHttp implements AutoCloseable {
                 : ReadRetries.open(url.requestTimeout(), attempt);
     }
 
+    /**
+     * Sends a write, and repeats it while it is certain that it was not applied, as under a rate limit or during an election. A refused
+     * connection is reported at once.
+     */
     private <T> T write(List<ConsulOperation> operations, Receiver<T> receiver) {
         // Consistent, since Consul treats a transaction with conditions only as a read.
-        return send(writing, request(Transaction.writing(operations, url.place()), true), true, receiver);
+        Request request = request(Transaction.writing(operations, url.place()), true);
+        return ReadRetries.open(url.requestTimeout(), remaining -> send(writing, request, true, receiver));
     }
 
     private <T> T send(OkHttpClient client, Request request, boolean write, Receiver<T> receiver) {

@@ -71,8 +71,8 @@ final class KeyLayout {
         if (current == null) {
             ConsulOperation old = ConsulOperation.getTree(release01.refs());
             ConsulOperation own = ConsulOperation.getTree(keys.ref(LayoutMark.REF));
-            current = layoutOf(
-                    http.read(List.of(old, own), true).stream().collect(Collectors.toMap(ConsulEntry::key, ref -> ref)));
+            current = layoutOf(http.read(List.of(old, own), true).stream()
+                    .collect(Collectors.toMap(ConsulEntry::key, ref -> ref)));
             found = current;
         }
         return current;

@@ -17,7 +17,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A write to Consul")
 class AtMostOnceTest {
@@ -121,20 +124,47 @@ class AtMostOnceTest {
         assertWriteEnds(request -> ScriptedServer.answer(request, 200, "<html>"), UnknownOutcomeException.class, "", 1);
     }
 
-    @Test
-    @DisplayName("that no leader took, or that was one too many, has not happened")
-    void thatNoLeaderTookHasNotHappened() {
-        try (KvStore store = open(false)) {
-            for (String text : List.of("No cluster leader", "rpc error making call: node is not the leader")) {
-                server.script(request -> ScriptedServer.answer(request, 500, text));
-                assertThatThrownBy(() -> store.compareAndSetRef("r", null, VALUE))
-                        .isInstanceOf(StoreUnavailableException.class)
-                        .hasMessageContaining(text);
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource({
+        "500, No cluster leader",
+        "500, rpc error making call: node is not the leader",
+        "429, RPC rate limit exceeded",
+        "429, Your IP is issuing too many concurrent connections",
+        "503, 'rate limit exceeded for operation that can only be performed by the leader, try again later'",
+    })
+    @DisplayName("that a rate limit refuses, or no leader takes, is sent again, until it is applied or may have been")
+    void thatWasNotAppliedIsSentAgain(int code, String text) {
+        try (KvStore store = KvStores.open("consul://127.0.0.1:" + server.port() + "/t?requestTimeout=10m")) {
+            refuseTwice(code, text, request -> ScriptedServer.answer(request, 200, DONE));
+            assertThat(store.publish(BLOB, "r", null, VALUE)).isTrue();
+            assertThat(server.asked()).hasSize(3).containsOnly(server.asked().get(0));
+
+            refuseTwice(code, text, HttpExchange::close);
+            assertThatThrownBy(() -> store.writeBlobs(BLOB)).isInstanceOf(UnknownOutcomeException.class);
+            assertThat(server.asked()).hasSize(3);
+        }
+    }
+
+    private void refuseTwice(int code, String text, ScriptedServer.Script then) {
+        server.asked().clear();
+        server.script(request -> {
+            if (server.asked().size() <= 2) {
+                ScriptedServer.answer(request, code, text);
+            } else {
+                then.answer(request);
             }
-            server.script(request -> ScriptedServer.answer(request, 429, "too many"));
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    @DisplayName("that is rate-limited for the whole timeout says so of this request alone")
+    void thatStaysRateLimitedWasNotApplied() {
+        try (KvStore store = open(false)) {
+            server.script(request -> ScriptedServer.answer(request, 429, "RPC rate limit exceeded"));
             assertThatThrownBy(() -> store.publish(BLOB, "r", null, VALUE))
                     .isInstanceOf(StoreUnavailableException.class)
-                    .hasMessageContaining("429");
+                    .hasMessageContainingAll("429", "this request was not applied", "limits");
         }
     }
 

@@ -19,8 +19,10 @@ class ConsulJsonTest {
 
     @Test
     void unknownMembersAreSkippedAndNullIsEmpty() throws IOException {
-        assertThat(results("{'Index':3,'Results':[{'Node':null,'KV':{'Flags':18446744073709551615,'Key':'a','Value':'/+8=',"
-                        + "'ModifyIndex':9007199254740993}},{'KV':{'Key':'b','Value':null,'ModifyIndex':2}}],'Errors':null}\n"))
+        assertThat(
+                        results(
+                                "{'Index':3,'Results':[{'Node':null,'KV':{'Flags':18446744073709551615,'Key':'a','Value':'/+8=',"
+                                        + "'ModifyIndex':9007199254740993}},{'KV':{'Key':'b','Value':null,'ModifyIndex':2}}],'Errors':null}\n"))
                 .extracting(ConsulEntry::key, ConsulEntry::index, ConsulEntry::value)
                 .containsExactly(tuple("a", 9007199254740993L, new byte[] {-1, -17}), tuple("b", 2L, new byte[0]));
         assertThat(results("{'Results':null,'Errors':null}")).isEmpty();
