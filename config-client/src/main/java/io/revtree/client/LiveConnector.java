@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,13 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -66,32 +72,58 @@ final class LiveConnector {
         }
     }
 
-    /** Feeds the frames of a node to a body. Any other response is an exception that names the remedy. */
+    /**
+     * Feeds the frames of a node to a body, which the caller closes in any case. Any other response is an exception that names the
+     * remedy.
+     */
     void open(ClientSettings settings, String server, String path, LiveBody frames)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(settings.uri(server, path)).timeout(settings.timeout);
+        HttpRequest.Builder request = HttpRequest.newBuilder(settings.uri(server, path));
         if (settings.tokenFile != null) {
             request.header("Authorization", "Bearer " + token(settings.tokenFile));
         }
-        try {
-            var response = http().send(request.build(), HttpResponse.BodyHandlers.ofPublisher());
-            String type = response.headers().firstValue("Content-Type").orElse("no content type");
-            if (response.statusCode() == 200 && type.startsWith("application/vnd.revtree.live")) {
-                response.body().subscribe(frames);
-                return;
-            }
-            try (LiveBody body = new LiveBody(settings.timeout, new Semaphore(0), LiveConnector::bounded)) {
-                response.body().subscribe(body);
-                IOException end = type.startsWith("application/problem+json") ? body.await(() -> {}) : null;
+        try (LiveBody other = new LiveBody(settings.timeout, new Semaphore(0), LiveConnector::bounded)) {
+            ResponseInfo head = send(request.build(), settings.timeout, begun -> isLive(begun) ? frames : other);
+            if (!isLive(head)) {
+                IOException end = type(head).startsWith("application/problem+json") ? other.await(() -> {}) : null;
                 throw new IOException(
-                        refusal(response.statusCode(), type, body.unparsed().toStringUtf8()), end);
+                        refusal(head.statusCode(), type(head), other.unparsed().toStringUtf8()), end);
             }
-        } catch (ConnectException | HttpTimeoutException e) {
+        } catch (ConnectException | TimeoutException e) {
             throw new IOException("no server answers; check the URL, and that the server runs", e);
         } catch (SSLException e) {
             throw new IOException("TLS has failed (" + e.getMessage() + "); name a private authority with caFile", e);
         }
+    }
+
+    /** Waits for the headers of a response. The timeout of a request cannot do that: since Java 26, it ends the body too. */
+    private ResponseInfo send(HttpRequest request, Duration timeout, Function<ResponseInfo, LiveBody> body)
+            throws IOException, InterruptedException, TimeoutException {
+        CompletableFuture<ResponseInfo> head = new CompletableFuture<>();
+        CompletableFuture<?> exchange = http().sendAsync(request, begun -> {
+            head.complete(begun);
+            return BodySubscribers.fromSubscriber(body.apply(begun));
+        });
+        var unused = exchange.exceptionally(fault -> {
+            head.completeExceptionally(fault);
+            return null;
+        });
+        try {
+            return head.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+        } catch (TimeoutException | InterruptedException e) {
+            exchange.cancel(true);
+            throw e;
+        }
+    }
+
+    private static boolean isLive(ResponseInfo head) {
+        return head.statusCode() == 200 && type(head).startsWith("application/vnd.revtree.live");
+    }
+
+    private static String type(ResponseInfo head) {
+        return head.headers().firstValue("Content-Type").orElse("no content type");
     }
 
     private static ByteString bounded(ByteString text) throws IOException {

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -60,9 +61,13 @@ public final class HttpStoreProvider implements KvStoreProvider {
                     url + " is not a server of Revtree; write " + url.scheme() + "://HOST?token=${env:REVTREE_TOKEN}");
         }
         HostPort host = hosts.get(0);
+        Duration requestTimeout = url.duration("requestTimeout", Duration.ofSeconds(30), LEAST, MOST);
+        Duration connectTimeout = url.duration("connectTimeout", Duration.ofSeconds(5), LEAST, MOST);
+        // Connecting must time out first, since only that proves that a write was not sent.
+        Duration connectMax = requestTimeout.minus(requestTimeout.dividedBy(10));
         HttpClient.Builder client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(url.duration("connectTimeout", Duration.ofSeconds(5), LEAST, MOST));
+                .connectTimeout(Collections.min(List.of(connectTimeout, connectMax)));
         if (isSecure) {
             client.sslContext(TlsSettings.of(url).context());
         } else {
@@ -72,12 +77,8 @@ public final class HttpStoreProvider implements KvStoreProvider {
                         url + " would send the token over the network for all to read; write https://");
             }
         }
-        return new HttpStore(new StoreClient(
-                client.build(),
-                base(url, host),
-                url.token(),
-                url.duration("requestTimeout", Duration.ofSeconds(30), LEAST, MOST),
-                url.toString()));
+        return new HttpStore(
+                new StoreClient(client.build(), base(url, host), url.token(), requestTimeout, url.toString()));
     }
 
     /** Returns the URL below which the operations are. */

@@ -8,7 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.URI;
@@ -16,8 +15,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.ResponseInfo;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +53,12 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
         byte[] bytes = bytes(body);
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(operation.segment()))
                 .header("Content-Type", "application/octet-stream")
-                .timeout(timeout)
                 .POST(BodyPublishers.ofByteArray(bytes));
         if (token != null) {
             request.header("Authorization", "Bearer " + token);
         }
         try {
-            return begin(http.send(request.build(), head -> new TimedBody(silenceMax)));
+            return exchange(request.build(), timeout, new TimedBody(silenceMax));
         } catch (ConnectException | HttpConnectTimeoutException e) {
             throw new StoreUnavailableException(
                     shown + " cannot be reached; start revtree serve there, or correct the host and port", e);
@@ -81,12 +84,14 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
         return bytes.toByteArray();
     }
 
-    /** Reads the first byte of a response, and closes the response unless that says that the request has succeeded. */
-    private DataInputStream begin(HttpResponse<InputStream> response) throws IOException {
-        DataInputStream in = new DataInputStream(response.body());
+    /** Sends a request, reads the first byte of its response, and closes the response unless that says that the request has succeeded. */
+    private DataInputStream exchange(HttpRequest request, Duration timeout, TimedBody body)
+            throws IOException, InterruptedException {
+        DataInputStream in = new DataInputStream(body);
         try {
-            if (ForeignResponse.is(response)) {
-                throw ForeignResponse.of(response, shown);
+            ResponseInfo head = awaitHead(request, timeout, body);
+            if (ForeignResponse.is(head)) {
+                throw new ForeignResponse(head, body, token != null).fault(shown);
             }
             int code = in.readUnsignedByte();
             if (code != StoreFrames.OK) {
@@ -95,9 +100,35 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
                 throw fault;
             }
             return in;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
             in.close();
             throw e;
+        }
+    }
+
+    /** Waits for the headers of a response. The timeout of a request cannot do that: since Java 26, it ends the body too. */
+    private ResponseInfo awaitHead(HttpRequest request, Duration timeout, TimedBody body)
+            throws IOException, InterruptedException {
+        // The future of the exchange completes in the common pool, which the application may keep busy.
+        CompletableFuture<ResponseInfo> head = new CompletableFuture<>();
+        CompletableFuture<?> exchange = http.sendAsync(request, begun -> {
+            head.complete(begun);
+            return body;
+        });
+        var unused = exchange.exceptionally(fault -> {
+            head.completeExceptionally(fault);
+            return null;
+        });
+        try {
+            return head.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new HttpTimeoutException("request timed out");
+        } finally {
+            if (!head.isDone()) {
+                exchange.cancel(true);
+            }
         }
     }
 

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of a response as a stream whose reads fail after a time without a byte. The timeout of a request ends with the
- * headers, and Java's own stream would wait for ever. One thread reads it, and any thread can close it.
+ * Body of a response as a stream whose reads fail after a time without a byte. Java's own stream would wait for
+ * ever. One thread reads it, and any thread can close it.
  */
 final class TimedBody extends InputStream implements BodySubscriber<InputStream> {
 
