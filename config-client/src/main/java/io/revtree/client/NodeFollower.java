@@ -26,6 +26,7 @@ final class NodeFollower<M extends Message> {
     private static final Logger LOG = LoggerFactory.getLogger(Live.class);
     private static final long PAUSE_MILLIS_MIN = 250;
     private static final long PAUSE_MILLIS_MAX = 10_000;
+    private static final String STORE_LATE = "its store does not answer; check that the database runs";
 
     record Staleness(Instant since, String reason) {}
 
@@ -52,6 +53,7 @@ final class NodeFollower<M extends Message> {
     private int failedRounds;
     private ByteString types = ByteString.EMPTY;
     private boolean hasValue;
+    private boolean isStoreLate;
 
     NodeFollower(ClientSettings settings, String path, Class<M> type, Runnable onValue) {
         this.settings = settings;
@@ -156,6 +158,7 @@ final class NodeFollower<M extends Message> {
     private void tryServer(String server) throws InterruptedException {
         types = ByteString.EMPTY;
         hasValue = false;
+        isStoreLate = false;
         LiveBody.Parser parser = bytes -> LiveFrame.parse(bytes, frame -> receive(server, frame));
         try (LiveBody body = new LiveBody(settings.timeout, signal, parser)) {
             settings.connector.open(settings, server, path, body);
@@ -164,14 +167,28 @@ final class NodeFollower<M extends Message> {
             if (isStopped) {
                 throw new InterruptedException();
             }
-            String fault = server + ": " + described(e);
-            if (!fault.equals(faults.put(server, fault)) && value != null) {
-                LOG.warn("{} keeps its value of {}: {}", path, confirmed, fault);
-            }
-            staleness = new Staleness(confirmed, String.join(" | ", faults.values()));
+            // While its store is late, a server falls silent or ends the connection.
+            markStale(server, isStoreLate ? STORE_LATE : described(e));
         } finally {
             save();
         }
+    }
+
+    private void markStale(String server, String reason) {
+        String fault = server + ": " + reason;
+        if (!fault.equals(faults.put(server, fault)) && value != null) {
+            LOG.warn("{} keeps its value of {}: {}", path, confirmed, fault);
+        }
+        staleness = new Staleness(confirmed, String.join(" | ", faults.values()));
+    }
+
+    private void markCurrent(String server) {
+        if (staleness != null) {
+            LOG.info("{} is current, from {}", path, server);
+        }
+        isStoreLate = false;
+        staleness = null;
+        faults.clear();
     }
 
     private void receive(String server, LiveFrame frame) throws IOException {
@@ -186,6 +203,10 @@ final class NodeFollower<M extends Message> {
             hasValue = true;
         } else if (frame.kind() == 'H' && hasValue) {
             confirmed = Instant.now();
+            markCurrent(server);
+        } else if (frame.kind() == 'S') {
+            isStoreLate = true;
+            markStale(server, STORE_LATE);
         } else if (frame.kind() == 'H') {
             throw new IOException("the response does not begin with a value");
         }
@@ -200,11 +221,8 @@ final class NodeFollower<M extends Message> {
         hold(next);
         if (!hasValue && !next.server().equals(settings.servers.get(0))) {
             LOG.warn("{} follows {} instead of the first server, for as long as that answers", path, next.server());
-        } else if (staleness != null) {
-            LOG.info("{} is current, from {}", path, next.server());
         }
-        staleness = null;
-        faults.clear();
+        markCurrent(next.server());
         onValue.run();
         if (cache != null || started.getCount() > 0) {
             unsaved.set(next);

@@ -12,7 +12,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.revtree.client.mall.Shop;
 import io.revtree.client.mall.Till;
 import io.revtree.server.Role;
-import io.revtree.store.tck.FaultyStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -88,12 +87,26 @@ class OutagesTest {
     }
 
     @Test
-    void aServerWhoseStoreHangsFallsSilent() throws Exception {
-        Live<Shop> shop = mall.client.timeout(Duration.ofSeconds(3)).watch(SHOP, Shop.class);
-        mall.store.delay(FaultyStore.Call.READ_REF, Duration.ofSeconds(5), Duration.ZERO);
-        awaitStale(shop, "silent for 3 s");
+    void aStoreThatDoesNotAnswerIsNamedWithoutWaitingForTheTimeout() throws Exception {
+        Live<Shop> shop = mall.client.timeout(Duration.ofMinutes(10)).watch(SHOP, Shop.class);
+        for (int outage = 0; outage < 2; outage++) {
+            mall.suspendStore();
+            awaitStale(shop, mall.url() + ": its store does not answer");
+            assertThat(shop.get()).isEqualTo(ServedMall.EFFECTIVE);
 
-        mall.store.heal().delay(FaultyStore.Call.READ_REF, Duration.ZERO, Duration.ZERO);
+            mall.resumeStore();
+            awaitItems(shop, 1);
+        }
+    }
+
+    @Test
+    void aStoreThatOutlastsTheTimeoutIsNamedToTheNextConnection() throws Exception {
+        Live<Shop> shop = mall.client.timeout(Duration.ofSeconds(3)).watch(SHOP, Shop.class);
+        mall.suspendStore();
+        awaitStale(shop, "503");
+        assertThat(shop.staleReason().orElseThrow()).contains("store");
+
+        mall.resumeStore();
         awaitItems(shop, 1);
     }
 
@@ -108,7 +121,11 @@ class OutagesTest {
             settings.connector.open(settings, mall.url(), SHOP, body);
             mall.set("/defaults", "owner", "b");
             for (char kind : new char[] {'T', 'V', 'H', 'H'}) {
-                assertThat(frames.take().kind()).isEqualTo(kind);
+                LiveFrame frame = frames.take();
+                while (frame.kind() == 'S') { // a busy machine can delay the read of the store
+                    frame = frames.take();
+                }
+                assertThat(frame.kind()).isEqualTo(kind);
             }
         }
     }

@@ -18,17 +18,20 @@ import io.revtree.server.Role;
 import io.revtree.server.TokenFile;
 import io.revtree.store.KvStores;
 import io.revtree.store.tck.FaultyStore;
+import io.revtree.store.tck.ForwardingStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A tree with one shop, its server, and a client with a read token. */
 final class ServedMall implements AutoCloseable {
@@ -44,7 +47,17 @@ final class ServedMall implements AutoCloseable {
 
     static final Shop EFFECTIVE = FIRST.toBuilder().setCurrency("EUR").build();
 
-    final FaultyStore store = FaultyStore.over(KvStores.open("memory:" + UUID.randomUUID()), 1);
+    private volatile CompletableFuture<Boolean> storeAnswers = CompletableFuture.completedFuture(true);
+
+    final FaultyStore store = FaultyStore.over(
+            new ForwardingStore(KvStores.open("memory:" + UUID.randomUUID())) {
+                @Override
+                public byte @Nullable [] readRef(String name) {
+                    storeAnswers.join();
+                    return super.readRef(name);
+                }
+            },
+            1);
     final ConfigRoot root;
     final TokenFile tokens;
     final Path token;
@@ -113,6 +126,15 @@ final class ServedMall implements AutoCloseable {
         Files.move(draft, access, StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** Lets reads of refs wait, as a store does that retries them while its database is down. */
+    void suspendStore() {
+        storeAnswers = new CompletableFuture<>();
+    }
+
+    void resumeStore() {
+        storeAnswers.complete(true);
+    }
+
     void set(String path, String field, Object value) {
         root.transactVoid(edit -> edit.setField(path, field, value));
     }
@@ -139,6 +161,7 @@ final class ServedMall implements AutoCloseable {
 
     @Override
     public void close() {
+        resumeStore();
         client.close();
         server.close();
         root.close();

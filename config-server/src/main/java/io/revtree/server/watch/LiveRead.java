@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The read of one node at one commit, which streams with equal rights share. Each part is made at its first use. Used by one thread. */
 final class LiveRead {
     static final byte[] HEARTBEAT = frame('H', 0).array();
+    static final byte[] STALE = frame('S', 0).array();
 
     private final LiveNodes.State state;
     private final LiveNodes.Query query;

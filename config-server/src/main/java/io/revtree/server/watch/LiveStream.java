@@ -32,6 +32,7 @@ final class LiveStream {
     private @Nullable CommitId checked;
     private LiveNodes.@Nullable Version sent;
     private int silentTicks;
+    private boolean isStale;
 
     LiveStream(LiveStreams owner, SharedEvents memory, LiveStreams.Wanted wanted, Admission admission, EventSink sink) {
         this.owner = owner;
@@ -78,11 +79,19 @@ final class LiveStream {
                 sendValue(shared.as(permit));
             } else if (differs) {
                 sendValue(shared);
-            } else if (++silentTicks >= wanted.heartbeatSeconds()) {
+            } else if (isStale || ++silentTicks >= wanted.heartbeatSeconds()) {
                 send(List.of(LiveRead.HEARTBEAT));
             }
         } catch (RuntimeException e) { // the client meets it when it connects again
             end();
+        }
+    }
+
+    /** Tells the client that the store does not confirm its value. The next confirmation then sends a frame at once. */
+    void sendStale() {
+        if (!isWriting) {
+            send(List.of(LiveRead.STALE));
+            isStale = true;
         }
     }
 
@@ -105,6 +114,7 @@ final class LiveStream {
             held.add(frame);
         }
         silentTicks = 0;
+        isStale = false;
         isWriting = true;
         write(frames.iterator(), Callback.from(release, Callback.from(this::written, fault -> end())));
     }

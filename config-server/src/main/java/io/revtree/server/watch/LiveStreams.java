@@ -2,7 +2,9 @@ package io.revtree.server.watch;
 
 import io.revtree.Registration;
 import io.revtree.server.login.Admission;
+import io.revtree.server.transport.Refusal;
 import io.revtree.service.live.LiveNodes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,14 +20,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The open streams of live values. One thread brings them all to the newest state, after each commit and at each tick. A tick reads the
- * store before it sends heartbeats, so a server whose store hangs falls silent.
+ * store before it sends heartbeats. A store retries a read for many seconds while its database is down, so a tick whose read is late tells
+ * the clients that their values are stale, and then falls silent.
  *
  * <p>Every fault ends the streams that it concerns. Their clients connect again, and get it as the response. Thread-safe.
  */
 public final class LiveStreams {
     private static final Logger LOG = LoggerFactory.getLogger(LiveStreams.class);
 
+    /** The time after which the read of a tick is late. */
+    private static final Duration READ_LATE = Duration.ofMillis(500);
+
     private final LiveNodes nodes;
+    private final StateReader reader;
     private final SharedEvents memory;
     private final Set<LiveStream> streams = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isDue = new AtomicBoolean();
@@ -40,6 +47,7 @@ public final class LiveStreams {
 
     LiveStreams(LiveNodes nodes, SharedEvents memory) {
         this.nodes = nodes;
+        this.reader = new StateReader(nodes);
         this.memory = memory;
     }
 
@@ -50,7 +58,15 @@ public final class LiveStreams {
     /** Sends the first value, or throws before the response begins. */
     Runnable open(Wanted wanted, Admission admission, EventSink sink) {
         LiveStream stream = new LiveStream(this, memory, wanted, admission, sink);
-        stream.sendValue(stream.read(nodes.refreshed()));
+        // The client waits for three heartbeats, and would then blame the server.
+        Duration patience = Duration.ofSeconds(2L * wanted.heartbeatSeconds());
+        LiveNodes.State state = reader.read(patience, () -> {
+            throw new Refusal(
+                    Refusal.Reason.BUSY,
+                    "the server's store has not answered for " + patience.toSeconds()
+                            + " s; check that its database runs");
+        });
+        stream.sendValue(stream.read(state));
         streams.add(stream);
         wake();
         return stream::end;
@@ -71,7 +87,8 @@ public final class LiveStreams {
         List<LiveStream> open = List.copyOf(streams);
         endOnFault(open, () -> {
             listen(!open.isEmpty());
-            LiveNodes.State state = isTick && !open.isEmpty() ? nodes.refreshed() : nodes.known();
+            LiveNodes.State state =
+                    isTick && !open.isEmpty() ? reader.read(READ_LATE, () -> sendStale(open)) : nodes.known();
             for (List<LiveStream> alike : open.stream()
                     .collect(Collectors.groupingBy(LiveStream::audience))
                     .values()) {
@@ -79,6 +96,10 @@ public final class LiveStreams {
                 endOnFault(alike, () -> alike.forEach(stream -> stream.update(shared, isTick)));
             }
         });
+    }
+
+    private static void sendStale(List<LiveStream> open) {
+        open.forEach(stream -> endOnFault(List.of(stream), stream::sendStale));
     }
 
     private void listen(boolean isNeeded) {
@@ -107,5 +128,6 @@ public final class LiveStreams {
         streams.forEach(LiveStream::end);
         thread.execute(() -> listen(false));
         thread.shutdown();
+        reader.close();
     }
 }
