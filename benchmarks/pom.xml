@@ -17,7 +17,7 @@
   <properties>
     <!-- Only benchmarks/run needs the jar with all dependencies. -->
     <benchmarks.jar.skip>true</benchmarks.jar.skip>
-    <!-- Classes of gRPC and of OkHttp carry annotations whose own classes are not there. -->
+    <!-- Classes of gRPC carry annotations whose own classes are not there. -->
     <javac.lint>-Xlint:all,-classfile,-processing,-serial,-requires-automatic,-requires-transitive-automatic</javac.lint>
   </properties>
 

@@ -2,7 +2,13 @@ package io.revtree.benchmarks;
 
 import io.revtree.store.BlobId;
 import io.revtree.store.HostPort;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -13,17 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
-import okio.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Baseline for the store on Consul, which calls Consul's HTTP interface with OkHttp, as the store's client library
- * does.
+ * Baseline for the store on Consul, which calls Consul's HTTP interface with the JDK's client. With OkHttp, it could
+ * share a stall with the store, and their ratio would hide it.
  *
  * <p>A write is one transaction, which sets the blobs and then the ref, with a check of the ref's index. Blobs beyond
  * 64 operations or 512 KiB are sent before it, in up to 8 parallel transactions.
@@ -33,10 +33,12 @@ final class RawConsul implements RawStore {
     private static final int OPERATIONS_MAX = 64;
     private static final int BYTES_MAX = 512 << 10;
     private static final int PARALLEL_MAX = 8;
-    private static final MediaType JSON = MediaType.get("application/json");
     private static final String INDEX = "\"ModifyIndex\":";
 
-    private final OkHttpClient client = new OkHttpClient();
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(Runnable::run)
+            .build();
     private final ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_MAX);
     private final Map<String, Long> indexes = new HashMap<>();
     private final String url;
@@ -65,11 +67,10 @@ final class RawConsul implements RawStore {
             return head.length() + BEFORE_VALUE.length() + (value.length + 2) / 3 * 4 + TAIL.length() + 1;
         }
 
-        void writeTo(Buffer json) {
-            json.writeUtf8(head)
-                    .writeUtf8(BEFORE_VALUE)
-                    .write(Base64.getEncoder().encode(value))
-                    .writeUtf8(TAIL);
+        void writeTo(ByteArrayOutputStream json) {
+            json.writeBytes((head + BEFORE_VALUE).getBytes(StandardCharsets.UTF_8));
+            json.writeBytes(Base64.getEncoder().encode(value));
+            json.writeBytes(TAIL.getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -99,16 +100,13 @@ final class RawConsul implements RawStore {
 
     /** Executes a transaction. Returns the index of the last key that was written. */
     private long transact(List<Operation> operations) {
-        Buffer json = new Buffer();
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
         for (Operation operation : operations) {
-            json.writeByte(json.size() == 0 ? '[' : ',');
+            json.write(json.size() == 0 ? '[' : ',');
             operation.writeTo(json);
         }
-        json.writeByte(']');
-        String answer = send(new Request.Builder()
-                .url(url + "txn")
-                .put(RequestBody.create(json.readByteArray(), JSON))
-                .build());
+        json.write(']');
+        String answer = call(request("txn").PUT(HttpRequest.BodyPublishers.ofByteArray(json.toByteArray())));
         int begin = answer.lastIndexOf(INDEX) + INDEX.length();
         while (answer.charAt(begin) == ' ') { // a server in development mode indents its JSON
             begin++;
@@ -120,14 +118,27 @@ final class RawConsul implements RawStore {
         return Long.parseLong(answer.substring(begin, end));
     }
 
-    private String send(Request request) {
-        try (Response response = client.newCall(request).execute()) {
-            String text = response.body().string();
-            if (!response.isSuccessful()) {
-                throw new IllegalStateException(request.url() + " answered " + response.code() + ": " + text);
-            }
-            return text;
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(url + path));
+    }
+
+    /** Sends a request that must succeed, and returns its answer. */
+    private String call(HttpRequest.Builder request) {
+        HttpResponse<byte[]> response = send(request);
+        String text = new String(response.body(), StandardCharsets.UTF_8);
+        if (response.statusCode() != 200) {
+            throw new IllegalStateException(response.uri() + " answered " + response.statusCode() + ": " + text);
+        }
+        return text;
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) {
+        try {
+            return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         } catch (IOException e) {
+            throw new CompletionException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             throw new CompletionException(e);
         }
     }
@@ -159,22 +170,13 @@ final class RawConsul implements RawStore {
     }
 
     private byte @Nullable [] get(String key) {
-        Request request =
-                new Request.Builder().url(url + "kv/" + key + "?raw&consistent").build();
-        try (Response response = client.newCall(request).execute()) {
-            return response.isSuccessful() ? response.body().bytes() : null;
-        } catch (IOException e) {
-            throw new CompletionException(e);
-        }
+        HttpResponse<byte[]> response = send(request("kv/" + key + "?raw&consistent"));
+        return response.statusCode() == 200 ? response.body() : null;
     }
 
     @Override
     public void close() {
-        String unused = send(new Request.Builder()
-                .url(url + "kv/" + tree + "?recurse")
-                .delete()
-                .build());
+        String unused = call(request("kv/" + tree + "?recurse").DELETE());
         threads.shutdown();
-        client.connectionPool().evictAll();
     }
 }
