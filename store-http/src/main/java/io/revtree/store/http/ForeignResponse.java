@@ -5,18 +5,14 @@ import io.revtree.store.StoreUnavailableException;
 import io.revtree.store.UnknownOutcomeException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpResponse.ResponseInfo;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A response that is not one of a store. Its fault names its cause: the server, or a proxy before it.
- *
- * @param hadToken whether the request had a token
- */
-record ForeignResponse(ResponseInfo head, InputStream body, boolean hadToken) {
+/** Turns a response that is not one of a store into a fault that names its cause: the server, or a proxy before it. */
+final class ForeignResponse {
 
     private static final int READ_BYTES_MAX = 1_000;
 
@@ -25,9 +21,11 @@ record ForeignResponse(ResponseInfo head, InputStream body, boolean hadToken) {
 
     private static final String MAKE_TOKEN = "make one there with revtree token NAME --role admin";
 
+    private ForeignResponse() {}
+
     /** Returns whether a response is a refusal. A proxy can answer 200 with a page for logging in. */
-    static boolean is(ResponseInfo head) {
-        return head.statusCode() != 200 || type(head).startsWith("text/html");
+    static boolean is(HttpResponse<?> response) {
+        return response.statusCode() != 200 || type(response).startsWith("text/html");
     }
 
     /**
@@ -35,9 +33,10 @@ record ForeignResponse(ResponseInfo head, InputStream body, boolean hadToken) {
      *
      * @param shown the URL of the store for messages
      */
-    StoreException fault(String shown) {
-        int status = head.statusCode();
-        String message = shown + (type(head).startsWith("application/problem+json") ? byServer() : byOther());
+    static StoreException of(HttpResponse<InputStream> response, String shown) {
+        int status = response.statusCode();
+        String message = shown
+                + (type(response).startsWith("application/problem+json") ? byServer(response) : byOther(response));
         if (status == 503 || status == 408 || status == 429) {
             return new StoreUnavailableException(message);
         }
@@ -45,28 +44,28 @@ record ForeignResponse(ResponseInfo head, InputStream body, boolean hadToken) {
         return status >= 500 ? new UnknownOutcomeException(message) : new StoreException(message);
     }
 
-    private String byServer() {
-        if (head.statusCode() == 401) {
-            return hadToken
+    private static String byServer(HttpResponse<InputStream> response) {
+        if (response.statusCode() == 401) {
+            return response.request().headers().firstValue("Authorization").isPresent()
                     ? " does not know the token, or it has expired; " + MAKE_TOKEN
                     : " needs a token; " + MAKE_TOKEN + ", and add ?token=${env:REVTREE_TOKEN} to the URL";
         }
-        Matcher member = DETAIL.matcher(beginning());
+        Matcher member = DETAIL.matcher(beginning(response));
         String detail = member.find() ? ESCAPE.matcher(member.group(1)).replaceAll("$1") : "it gives no reason";
-        return " answers " + head.statusCode() + ": " + detail;
+        return " answers " + response.statusCode() + ": " + detail;
     }
 
-    private String byOther() {
-        int status = head.statusCode();
+    private static String byOther(HttpResponse<InputStream> response) {
+        int status = response.statusCode();
         if (status == 200) {
             return " answers with a web page; check the host, port and path, and that no proxy asks for a login";
         }
         if (status / 100 == 3) {
-            String target = head.headers().firstValue("Location").orElse("another URL");
+            String target = response.headers().firstValue("Location").orElse("another URL");
             return " redirects to " + target.split("\\?", 2)[0] + "; use the URL at which the server itself answers";
         }
-        String text = type(head).startsWith("text/plain")
-                ? beginning().lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", "")
+        String text = type(response).startsWith("text/plain")
+                ? beginning(response).lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", "")
                 : "";
         String remedy = switch (status) {
             case 413 -> "the request is too large for it, so raise its limit to 80 MB (client_max_body_size in nginx)";
@@ -78,13 +77,13 @@ record ForeignResponse(ResponseInfo head, InputStream body, boolean hadToken) {
                 + (text.isBlank() ? "" : " (" + text + ")") + "; " + remedy;
     }
 
-    private static String type(ResponseInfo head) {
-        return head.headers().firstValue("Content-Type").orElse("").toLowerCase(Locale.ROOT);
+    private static String type(HttpResponse<?> response) {
+        return response.headers().firstValue("Content-Type").orElse("").toLowerCase(Locale.ROOT);
     }
 
-    private String beginning() {
+    private static String beginning(HttpResponse<InputStream> response) {
         try {
-            return new String(body.readNBytes(READ_BYTES_MAX), StandardCharsets.UTF_8);
+            return new String(response.body().readNBytes(READ_BYTES_MAX), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return ""; // the status says enough
         }

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.URI;
@@ -15,11 +16,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.ResponseInfo;
+import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,13 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
 
     /** The limit that nginx has by default. A proxy can close the connection before its refusal is read. */
     private static final int LARGE_BYTES = 1 << 20;
+
+    /** {@code sendAsync} would answer in the common pool, which may be busy, and which starts a thread for each task on two cores. */
+    private static final ExecutorService SENDERS = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "revtree-store-request");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     /** Writes the body of a request. */
     @FunctionalInterface
@@ -89,9 +99,9 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
             throws IOException, InterruptedException {
         DataInputStream in = new DataInputStream(body);
         try {
-            ResponseInfo head = awaitHead(request, timeout, body);
-            if (ForeignResponse.is(head)) {
-                throw new ForeignResponse(head, body, token != null).fault(shown);
+            HttpResponse<InputStream> response = awaitHeaders(request, timeout, body);
+            if (ForeignResponse.is(response)) {
+                throw ForeignResponse.of(response, shown);
             }
             int code = in.readUnsignedByte();
             if (code != StoreFrames.OK) {
@@ -107,28 +117,17 @@ record StoreClient(HttpClient http, URI base, @Nullable String token, Duration r
     }
 
     /** Waits for the headers of a response. The timeout of a request cannot do that: since Java 26, it ends the body too. */
-    private ResponseInfo awaitHead(HttpRequest request, Duration timeout, TimedBody body)
+    private HttpResponse<InputStream> awaitHeaders(HttpRequest request, Duration timeout, TimedBody body)
             throws IOException, InterruptedException {
-        // The future of the exchange completes in the common pool, which the application may keep busy.
-        CompletableFuture<ResponseInfo> head = new CompletableFuture<>();
-        CompletableFuture<?> exchange = http.sendAsync(request, begun -> {
-            head.complete(begun);
-            return body;
-        });
-        var unused = exchange.exceptionally(fault -> {
-            head.completeExceptionally(fault);
-            return null;
-        });
+        Future<HttpResponse<InputStream>> sending = SENDERS.submit(() -> http.send(request, head -> body));
         try {
-            return head.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return sending.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
         } catch (TimeoutException e) {
             throw new HttpTimeoutException("request timed out");
         } finally {
-            if (!head.isDone()) {
-                exchange.cancel(true);
-            }
+            sending.cancel(true); // an interrupted send closes its connection
         }
     }
 
