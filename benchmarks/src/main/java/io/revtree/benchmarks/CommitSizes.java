@@ -105,7 +105,7 @@ public final class CommitSizes {
                                 ? ""
                                 : "?ca=" + StoreUrl.encode(tls.get(0).toString()));
                 store(url + (tls.isEmpty() ? "?" : "&") + "token=" + token);
-                try (ServerClient commands = ServerClient.connect(url, () -> token, System.err::println)) {
+                try (ServerClient commands = ServerClient.connect(url, () -> token, warning -> {})) {
                     print(address + ", as by --server", new Way("commit", unit -> put(commands, unit)));
                 }
                 try (RevtreeClient client = RevtreeClient.to(address).tokenFile(tokenFile)) {
