@@ -195,7 +195,7 @@ class StartScriptIT {
     private static ProgramRun log(String launcher, String url, String classPath) throws Exception {
         return ProgramRun.of(
                 folder,
-                List.of("sh", launcher, "--store", url, "log"),
+                List.of("sh", launcher, "log", "--store", url),
                 Map.of(
                         "JAVA_HOME",
                         System.getProperty("java.home"),
