@@ -160,13 +160,11 @@ class HostRun:
     def record(self, event: str, result: Any = None, *_: Any, **named: Any) -> None:
         if event not in ("v2_runner_on_ok", "v2_runner_on_skipped", "v2_runner_on_failed", "v2_runner_on_unreachable"):
             return
-        # Both copies honour no_log.
-        result = result.clean_copy() if hasattr(result, "clean_copy") else result.as_callback_task_result()
-        task, values = result._task, result._result
-        self.has_tasks |= result._host.name == self.host
+        host, task, values = censored(result)
+        self.has_tasks |= host.name == self.host
         # The name as it is written: an evaluated one may be derived from a secret.
         name = (task.get_ds() or {}).get("name") or task.action
-        place = f"task '{name}' ({os.path.relpath(task.get_path() or '.')}) on {task.delegate_to or result._host.name}"
+        place = f"task '{name}' ({os.path.relpath(task.get_path() or '.')}) on {task.delegate_to or host.name}"
         if values.get("changed") and task.action.rpartition(".")[2] not in ("group_by", "add_host"):
             self.changed.append(place)
             handlers = (task.get_ds() or {}).get("notify") or task.notify or []
@@ -175,6 +173,17 @@ class HostRun:
             self.unreachable.append(f"{place}: {reason(values)}")
         elif event == "v2_runner_on_failed" and not named.get("ignore_errors"):
             self.failed.append(f"{place} failed: {reason(values)}")
+
+
+def censored(result: Any) -> tuple[Any, Any, Any]:
+    """Returns the host, the task and the values of a result as a callback plugin gets them, which honours no_log."""
+    if hasattr(result, "clean_copy"):  # before version 2.19
+        return result._host, result._task, result.clean_copy()._result
+    if hasattr(result, "as_callback_task_result"):  # before version 2.21
+        return result.host, result.task, result.as_callback_task_result().result
+    from ansible.executor.task_result import CallbackTaskResult
+
+    return result.host, result.task, CallbackTaskResult(host=result.host, task=result.task, utr=result.utr).result
 
 
 def reason(values: Any) -> str:
