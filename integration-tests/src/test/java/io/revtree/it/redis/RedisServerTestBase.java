@@ -3,6 +3,7 @@ package io.revtree.it.redis;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.revtree.it.Clients;
+import io.revtree.it.StorePage;
 import io.revtree.it.UrlOptions;
 import io.revtree.it.stand.Server;
 import io.revtree.it.stand.Servers;
@@ -25,8 +26,9 @@ import redis.clients.jedis.Jedis;
 abstract class RedisServerTestBase {
 
     /** Rights of a user for the tree {@code mine}, from docs/stores/redis.md. */
-    static final String[] RIGHTS =
-            "~{mine}* &{mine}* +@read +@write +@scripting +@pubsub +@connection +info +time".split(" ");
+    static final String[] RIGHTS = StorePage.find("redis", "ACL SETUSER joe on >secret (.*)")
+            .replace("inventory", "mine")
+            .split(" ");
 
     private static final int RAW_TIMEOUT_MILLIS = 30_000;
 

@@ -12,6 +12,7 @@ import io.revtree.store.KvStore;
 import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import io.revtree.store.StoreMoment;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -70,6 +71,33 @@ class ServerIT extends RedisServerTestBase {
             raw.aclSetUser("keeper", "-time");
         }
         assertThatThrownBy(store::moment).isInstanceOf(StoreException.class).hasMessageContaining("manual");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "FLUSHALL",
+                "FLUSHDB",
+                "SWAPDB 0 1",
+                "DEL {other}:refs",
+                "CLIENT PAUSE 1",
+                "CLIENT KILL ID 1",
+                "FUNCTION FLUSH",
+                "SCRIPT FLUSH",
+                "SCRIPT KILL",
+                "SCRIPT DEBUG NO"
+            })
+    @DisplayName("the documented rights permit no command that erases or stops other trees")
+    void theDocumentedRightsSpareOtherTrees(String command) {
+        try (Jedis raw = raw(node())) {
+            raw.aclSetUser("neighbour", "on", ">geheim");
+            raw.aclSetUser("neighbour", RIGHTS);
+            raw.auth("neighbour", "geheim");
+            String[] words = command.split(" ", -1);
+
+            assertThatThrownBy(() -> raw.sendCommand(() -> bytes(words[0]), Arrays.copyOfRange(words, 1, words.length)))
+                    .hasMessageStartingWith("NOPERM");
+        }
     }
 
     @ParameterizedTest
