@@ -67,6 +67,7 @@ final class EtcdStore implements KvStore {
         EtcdStore store = new EtcdStore(cluster, keys, quota);
         try {
             store.revision();
+            VersionWarning.log(cluster);
         } catch (RuntimeException e) {
             cluster.close();
             throw e;

@@ -4,9 +4,12 @@ import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Context;
@@ -49,6 +52,7 @@ final class ScriptedServer implements AutoCloseable {
     private volatile Consumer<StreamObserver<RangeResponse>> readScript = ScriptedServer::findNothing;
     private final List<RangeRequest> reads = new CopyOnWriteArrayList<>();
     private volatile String password = "";
+    private volatile @Nullable String version;
     private volatile Runnable afterRefusedLogin = () -> {};
 
     ScriptedServer() {
@@ -63,6 +67,7 @@ final class ScriptedServer implements AutoCloseable {
                     .maxInboundMessageSize(2 << 20)
                     .addService(new Kv())
                     .addService(new Auth())
+                    .addService(new Maintenance())
                     .intercept(new TokenInterceptor());
             server = (tls == null ? builder : builder.sslContext(tls)).build().start();
             port = server.getPort();
@@ -83,6 +88,11 @@ final class ScriptedServer implements AutoCloseable {
 
     String address() {
         return address;
+    }
+
+    /** Sets the version in the server's status. With null, as at first, the server denies that request. */
+    void reportVersion(@Nullable String reported) {
+        version = reported;
     }
 
     /** Answers all later transactions in this way. */
@@ -179,6 +189,20 @@ final class ScriptedServer implements AutoCloseable {
             transactions.add(request);
             if (admits(observer)) {
                 script.accept(observer);
+            }
+        }
+    }
+
+    private final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {
+
+        @Override
+        public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
+            String reported = version;
+            if (reported == null) {
+                observer.onError(Status.PERMISSION_DENIED.asRuntimeException());
+            } else {
+                observer.onNext(StatusResponse.newBuilder().setVersion(reported).build());
+                observer.onCompleted();
             }
         }
     }
