@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -51,6 +52,11 @@ final class Cassandra {
             String home = group.home(Engine.CASSANDRA);
             String configuration = configuration(home, token(i, count), ports[i], storage, seed, count)
                     + (guarded ? guards(home) : "");
+            List<String> options = new ArrayList<>(options(home, Ports.free(), count));
+            options.addAll(group.durability(
+                    "-Dcassandra.config.allow_system_properties=true",
+                    "-Dcassandra.settings.commitlog_sync=batch",
+                    "-Dcassandra.settings.commitlog_sync_period=0ms"));
             group.begin(new Launch(Engine.CASSANDRA, home, ports[i], List.of("-f"), answers(ports[i]))
                             .withFile("stand.yaml", configuration)
                             .withFile("rackdc.properties", "dc=" + datacentres.get(i) + "\nrack=rack1\n")
@@ -62,7 +68,7 @@ final class Cassandra {
                                     "HEAP_NEWSIZE",
                                     "160M",
                                     "JVM_EXTRA_OPTS",
-                                    String.join(" ", options(home, Ports.free(), count))))
+                                    String.join(" ", options)))
                             .withPatience(PATIENCE))
                     .await();
         }
@@ -172,7 +178,9 @@ final class Cassandra {
                 hints_directory: "%5$s/hints"
                 saved_caches_directory: "%5$s/saved_caches"
                 cdc_raw_directory: "%5$s/cdc"
-                commitlog_sync: batch
+                # As in the file that Cassandra ships. Options of the JVM override these two.
+                commitlog_sync: periodic
+                commitlog_sync_period: 10000ms
                 # It caps the next four, by default at 12 s.
                 native_transport_timeout: %6$ds
                 request_timeout: %6$ds

@@ -66,6 +66,7 @@ final class Consul {
                 """.formatted(
                         index, places.size(), joined, home, own.http, own.https, own.rpc, own.serf, patience, rules);
         List<String> command = new ArrayList<>(List.of("agent", "-config-file=" + home + "/stand.json"));
+        command.addAll(group.durability());
         return new Launch(Engine.CONSUL, home, own.http, command, ready(own, token))
                 .withFile("stand.json", configuration)
                 .withIdentity(certificates);

@@ -32,6 +32,7 @@ final class Etcd {
             // Slow machines should not cause elections.
             command.addAll(List.of("--heartbeat-interval", "300", "--election-timeout", "3000"));
             command.addAll(List.of("--log-level", "warn", "--logger", "zap"));
+            command.addAll(group.durability());
             Probe healthy = () -> Http.get(client + "/health").contains("\"health\":\"true\"");
             group.begin(new Launch(Engine.ETCD, home, port, command, healthy).withIdentity(certificates));
         }

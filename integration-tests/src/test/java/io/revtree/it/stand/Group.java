@@ -22,6 +22,7 @@ final class Group implements Servers {
     }
 
     private final Machine machine;
+    private final @Nullable List<String> durability;
     private final List<Node> nodes = new ArrayList<>();
     private @Nullable Path folder;
     private UnaryOperator<String> url = tree -> {
@@ -30,9 +31,16 @@ final class Group implements Servers {
 
     private @Nullable UnaryOperator<String> urlOverTls;
 
-    Group(Machine machine) {
+    /** @param durability options of the servers that replace the usual ones for durability, or null */
+    Group(Machine machine, @Nullable List<String> durability) {
         this.machine = machine;
+        this.durability = durability;
         OPEN.add(this);
+    }
+
+    /** Returns the options for the durability of a server: these, unless a test has chosen others. */
+    List<String> durability(String... usual) {
+        return durability == null ? List.of(usual) : durability;
     }
 
     String home(Engine engine) {

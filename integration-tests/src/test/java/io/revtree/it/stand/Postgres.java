@@ -67,8 +67,8 @@ final class Postgres {
                 cd %1$s && umask 077 && cat server.key >private.key
                 test -d data || %2$s --no-sync -U postgres -D data || exit
                 exec postgres -D data -h 127.0.0.1 -p %3$d -k '' -N 300 -c hba_file=%1$s/hba -c max_wal_size=128MB -c jit=off \
-                -c ssl=on -c ssl_cert_file=../server.crt -c ssl_key_file=../private.key -c ssl_ca_file=../ca.crt %4$s
-                """.formatted(home, creation, port, settings);
+                -c ssl=on -c ssl_cert_file=../server.crt -c ssl_key_file=../private.key -c ssl_ca_file=../ca.crt %4$s %5$s
+                """.formatted(home, creation, port, settings, String.join(" ", group.durability()));
         group.begin(new Launch(Engine.POSTGRES, home, port, List.of("-c", script), answers(port))
                         .withIdentity(Certificates.OF_SERVERS)
                         .withFile("ca.crt", Certificates.OF_SERVERS.authority())

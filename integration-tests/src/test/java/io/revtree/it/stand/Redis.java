@@ -27,7 +27,7 @@ final class Redis {
         Certificates certificates = Certificates.OF_SERVERS;
         String home = group.home(Engine.REDIS);
         int port = Ports.free();
-        List<String> command = command(home, 0);
+        List<String> command = command(group, home, 0);
         command.addAll(List.of("--tls-port", Integer.toString(port)));
         command.addAll(List.of("--tls-auth-clients", mutual ? "yes" : "no"));
         command.addAll(List.of("--tls-cert-file", home + "/server.crt", "--tls-key-file", home + "/server.key"));
@@ -143,7 +143,7 @@ final class Redis {
 
     private static Launch plain(Group group, int port, List<String> more) {
         String home = group.home(Engine.REDIS);
-        List<String> command = command(home, port);
+        List<String> command = command(group, home, port);
         command.addAll(more);
         return new Launch(Engine.REDIS, home, port, command, pong(port));
     }
@@ -156,20 +156,11 @@ final class Redis {
         };
     }
 
-    private static List<String> command(String home, int port) {
-        return new ArrayList<>(List.of(
-                "--port",
-                Integer.toString(port),
-                "--bind",
-                "127.0.0.1",
-                "--dir",
-                home,
-                "--save",
-                "",
-                "--appendonly",
-                "yes",
-                "--appendfsync",
-                "always"));
+    private static List<String> command(Group group, String home, int port) {
+        List<String> command =
+                new ArrayList<>(List.of("--port", Integer.toString(port), "--bind", "127.0.0.1", "--dir", home));
+        command.addAll(group.durability("--save", "", "--appendonly", "yes", "--appendfsync", "always"));
+        return command;
     }
 
     private static String hosts(List<Node> nodes) {

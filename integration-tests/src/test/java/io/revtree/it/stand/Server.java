@@ -8,7 +8,7 @@ public interface Server {
 
     int port();
 
-    /** Kills it like a power failure (SIGKILL), and waits until it is gone. */
+    /** Kills it (SIGKILL), and waits until it is gone. Unlike in a power failure, written files need no sync to survive. */
     void kill();
 
     /** Restarts it with the same port and data, and waits until it answers. */

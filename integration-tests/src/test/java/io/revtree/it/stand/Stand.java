@@ -40,7 +40,17 @@ public final class Stand {
      *
      * @throws TestAbortedException if they are not available
      */
-    public static synchronized Servers start(Topology topology) {
+    public static Servers start(Topology topology) {
+        return start(topology, null);
+    }
+
+    /**
+     * Like the other method, with other settings for durability.
+     *
+     * @param durability options of the server's command, or of Cassandra's JVM. An empty list selects the engine's defaults, and null
+     *     the usual settings of the tests, which lose no write
+     */
+    public static synchronized Servers start(Topology topology, @Nullable List<String> durability) {
         String url = Settings.url(topology);
         if (url != null) {
             return new OwnServers(url);
@@ -54,7 +64,7 @@ public final class Stand {
         String missing = MISSING.get(topology);
         if (missing == null) {
             try {
-                return startAnywhere(topology);
+                return startAnywhere(topology, durability);
             } catch (MissingServerException e) {
                 missing = topology.label() + " cannot be started: " + e.getMessage();
                 MISSING.put(topology, missing);
@@ -66,11 +76,12 @@ public final class Stand {
         throw new TestAbortedException(missing);
     }
 
-    private static Servers startAnywhere(Topology topology) throws MissingServerException {
+    private static Servers startAnywhere(Topology topology, @Nullable List<String> durability)
+            throws MissingServerException {
         List<String> missing = new ArrayList<>();
         for (Machine machine : Machine.all(topology)) {
             try {
-                return startOn(machine, topology);
+                return startOn(machine, topology, durability);
             } catch (MissingServerException e) {
                 missing.add(e.getMessage());
             }
@@ -79,10 +90,11 @@ public final class Stand {
     }
 
     /** Another program may take a free port before the server does. Then the start is repeated with other ports. */
-    private static Servers startOn(Machine machine, Topology topology) throws MissingServerException {
+    private static Servers startOn(Machine machine, Topology topology, @Nullable List<String> durability)
+            throws MissingServerException {
         IllegalStateException failure = new IllegalStateException(topology.label() + " does not start on " + machine);
         for (int i = 0; i < TRIES; i++) {
-            Group group = new Group(machine);
+            Group group = new Group(machine, durability);
             try {
                 switch (topology) {
                     case REDIS -> Redis.one(group);

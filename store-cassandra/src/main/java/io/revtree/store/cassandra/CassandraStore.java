@@ -85,6 +85,7 @@ final class CassandraStore implements KvStore {
         requests =
                 new CassandraRequests(session, CassandraConnection.timeout(session, settings), settings.concurrency());
         setup = new TreeSetup(session, requests, settings, faults, clock);
+        new SettingsWarnings(requests, settings).log();
         watch = new CassandraRefWatch(settings.where(), settings.pollInterval(), hints, this::listRefTimes);
         refLock = RefLock.of(
                 session.getMetadata().getClusterName().orElse("") + "/" + settings.keyspace() + "/" + settings.tree());

@@ -17,7 +17,7 @@ final class PostgresCatalog {
     /** A table is never looked for again, so one that is dropped causes errors, and does not pass for an empty one. */
     private final Set<String> found = ConcurrentHashMap.newKeySet();
 
-    /** Looks for the tables, as the first request of a store. */
+    /** Looks for the tables, while the store opens. */
     PostgresCatalog(PostgresRequests requests, PostgresTables tables) {
         this.requests = requests;
         this.tables = tables;

@@ -27,11 +27,13 @@ final class PostgresRequests {
      * The beginning of each transaction. A standby would answer reads with stale refs. Without a timeout in the server, abandoned
      * statements that wait for a lock would use up the database's connections. Every statement has one good plan, by the primary
      * key, which must hold even if the table was empty when the statement was prepared. The search path stays that of the first
-     * request, since an application may give each tenant another one.
+     * request, since an application may give each tenant another one. A commit waits at least for the local disk, whatever the
+     * database's other clients prefer.
      */
     private static final String PREAMBLE = """
             SELECT pg_is_in_recovery(), set_config('statement_timeout', ?, true), set_config('jit', 'off', true),
                 set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true),
+                set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'local'), true),
                 set_config('search_path',
                     coalesce(?, replace(current_setting('search_path'), '"$user"', quote_ident(current_user))), true) AS path;
             """;
@@ -58,7 +60,7 @@ final class PostgresRequests {
         timer.setRemoveOnCancelPolicy(true);
     }
 
-    /** Runs the first query of a store, which does not wait for an address that may be mistyped. */
+    /** Runs a query of a store that is opening, which does not wait for an address that may be mistyped. */
     <T> List<T> open(Sql query, RowReader<T> reader) {
         return ReadRetries.open(timeout, remaining -> attempt(List.of(query), reader, remaining, true));
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -18,6 +19,8 @@ import org.slf4j.LoggerFactory;
  * {@code postgres} means the same.
  */
 public final class PostgresStoreProvider implements KvStoreProvider {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.settings");
 
     private static final int TREE_LENGTH_MAX = 200;
     private static final Duration TIME_MIN = Duration.ofMillis(10);
@@ -68,7 +71,7 @@ public final class PostgresStoreProvider implements KvStoreProvider {
         Duration timeout = url.duration(
                 "connectTimeout", seconds == 0 ? TIME_MAX : Duration.ofSeconds(seconds), TIME_MIN, TIME_MAX);
         DriverSettings settings = new DriverSettings(url, timeout, System::getenv);
-        settings.warnings().forEach(LoggerFactory.getLogger("io.revtree.store.settings")::warn);
+        settings.warnings().forEach(LOG::warn);
         int size = (int) url.number("connections", 10, 1, 1_000);
         return openOn(url, new PrimaryPool(settings, size, timeout), "PostgreSQL at " + settings);
     }
@@ -105,6 +108,11 @@ public final class PostgresStoreProvider implements KvStoreProvider {
         PostgresTables tables = PostgresTables.in(url.option("schema", ""));
         PostgresRequests requests = new PostgresRequests(connections, timeout, new PostgresFaults(place, tables));
         try {
+            if (requests.open(Sql.of("SHOW fsync"), row -> row.getString(1)).contains("off")) {
+                LOG.warn(
+                        "{} has fsync = off, so a power failure can lose commits and damage the database; set fsync = on",
+                        place);
+            }
             return new PostgresStore(requests, tables, place, tree, poll);
         } catch (RuntimeException e) {
             requests.close();

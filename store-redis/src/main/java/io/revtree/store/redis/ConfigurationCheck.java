@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Check of a server's configuration, which refuses a server that cannot keep a tree as the URL demands. */
+/** Check of a server's configuration, which refuses a server that cannot keep a tree as the URL demands, and warns once of one that loses commits in a crash. */
 final class ConfigurationCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.settings");
@@ -15,7 +15,6 @@ final class ConfigurationCheck {
     private final RedisSettings settings;
     private final RedisFaults faults;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private volatile boolean lacksAppendOnlyFile;
 
     ConfigurationCheck(RedisSettings settings, RedisFaults faults) {
         this.settings = settings;
@@ -46,36 +45,44 @@ final class ConfigurationCheck {
         }
     }
 
-    /** Warns once if the server that was checked last would lose a write in a crash. Readers have nothing to lose. */
-    void beforeWrite(NodeClient client) {
-        if (lacksAppendOnlyFile && !hasWarned.getAndSet(true)) {
-            LOG.warn(
-                    "Redis at {} has no append-only file, so a crash loses all commits since its last snapshot;"
-                            + " run CONFIG SET appendonly yes, CONFIG SET appendfsync always, and CONFIG REWRITE",
-                    client.server());
-        }
-    }
-
     private void checkSettings(CommandChannel channel) {
         String server = channel.client().server();
         List<@Nullable Object> replies = channel.send(
                 List.of(
                         Command.of("CONFIG", "GET", "maxmemory-policy"),
                         Command.of("INFO", "memory"),
-                        Command.of("INFO", "persistence")),
+                        Command.of("INFO", "persistence"),
+                        Command.of("CONFIG", "GET", "appendfsync")),
                 settings.requestTimeout());
-        // Redis reports the file as off while it loads it.
-        String persistence = Command.text(replies.get(2));
-        lacksAppendOnlyFile = persistence.contains("aof_enabled:0") && !persistence.contains("loading:1");
-        String policy = replies.get(0) instanceof List<?> setting && setting.size() == 2
-                ? Command.text(setting.get(1))
-                : policyIn(Command.text(replies.get(1)));
+        String policy = settingIn(replies.get(0), policyIn(Command.text(replies.get(1))));
         if (policy.isEmpty() && !settings.evictionChecked()) {
             throw faults.hidesEviction(server, replies.get(1));
         }
         if (!policy.isEmpty() && !policy.equals("noeviction") && !policy.startsWith("volatile-")) {
             throw faults.evicts(server, policy);
         }
+        String loss = lossInACrash(Command.text(replies.get(2)), settingIn(replies.get(3), "always"));
+        if (loss != null && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "Redis at {} has {}; run CONFIG SET appendonly yes, CONFIG SET appendfsync always, and CONFIG REWRITE",
+                    server,
+                    loss);
+        }
+    }
+
+    private @Nullable String lossInACrash(String persistence, String appendfsync) {
+        // Redis reports the file as off while it loads it.
+        if (persistence.contains("aof_enabled:0") && !persistence.contains("loading:1")) {
+            return "no append-only file, so a crash loses all commits since its last snapshot";
+        }
+        AckRequirement ack = settings.ack();
+        boolean waitsForDisk = appendfsync.equals("always") || (ack != null && ack.aof());
+        return waitsForDisk ? null : "appendfsync " + appendfsync + ", so a crash can lose the last commits";
+    }
+
+    /** Returns the value in a reply to {@code CONFIG GET}, which many users may not run. */
+    private static String settingIn(@Nullable Object reply, String otherwise) {
+        return reply instanceof List<?> setting && setting.size() == 2 ? Command.text(setting.get(1)) : otherwise;
     }
 
     private static String policyIn(String info) {

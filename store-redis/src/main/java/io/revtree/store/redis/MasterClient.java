@@ -157,7 +157,6 @@ final class MasterClient implements AutoCloseable {
      */
     private @Nullable ErrorReply run(CommandChannel channel, List<Command> scripts, @Nullable Object[] replies) {
         NodeClient server = channel.client();
-        configurationCheck.beforeWrite(server);
         AckRequirement ack = settings.ack();
         for (int tries = 1; ; tries++) {
             List<Integer> sent = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.revtree.store.KvStores;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,26 +17,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DurabilityWarningTest {
 
     @ParameterizedTest
-    @CsvSource({"+aof_enabled:0, 1", "+aof_enabled:1, 0", "+loading:1 aof_enabled:0, 0", "-NOPERM no INFO, 0"})
-    void onlyTheFirstWriteWarnsOfAMissingAppendOnlyFile(String persistence, int warnings) throws IOException {
+    @CsvSource({
+        "+aof_enabled:0, always, '', 1",
+        "+aof_enabled:1, always, '', 0",
+        "+aof_enabled:1, everysec, '', 1",
+        "+aof_enabled:1, everysec, ?ack=replica:1, 1",
+        "+aof_enabled:1, everysec, ?ack=aof:1, 0",
+        "+loading:1 aof_enabled:0, always, '', 0",
+        "-NOPERM no INFO, '', '', 0"
+    })
+    void aStoreWarnsOnceOfAServerThatLosesWritesInACrash(String persistence, String sync, String options, int warnings)
+            throws IOException {
+        String setting = sync.isEmpty()
+                ? "-NOPERM no CONFIG\r\n"
+                : "*2\r\n" + ScriptedServer.text("appendfsync") + ScriptedServer.text(sync);
         PrintStream err = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         System.setErr(new PrintStream(log, true, UTF_8));
         try (ScriptedServer server = new ScriptedServer((connection, command) -> switch (command.get(0)) {
                     case "INFO" -> command.contains("persistence") ? persistence + "\r\n" : ScriptedServer.OK;
-                    case "EVALSHA" -> ScriptedServer.text("1");
+                    case "CONFIG" -> command.contains("appendfsync") ? setting : ScriptedServer.master(command);
                     default -> ScriptedServer.master(command);
                 });
-                KvStore store = KvStores.open("redis://127.0.0.1:" + server.port() + "/x")) {
+                KvStore store = KvStores.open("redis://127.0.0.1:" + server.port() + "/x" + options)) {
+            String atOpening = log.toString(UTF_8);
+            server.closeConnections();
             assertThat(store.readRef("a")).isNull();
-            assertThat(log.toString(UTF_8)).doesNotContain("appendonly");
 
-            store.compareAndSetRef("a", null, new byte[1]);
-            store.compareAndSetRef("b", null, new byte[1]);
-
-            assertThat(log.toString(UTF_8).lines())
-                    .filteredOn(line -> line.matches(".*WARN io.revtree.store.settings .*appendonly yes.*"))
-                    .hasSize(warnings);
+            assertThat(List.of(atOpening, log.toString(UTF_8)))
+                    .allSatisfy(text -> assertThat(text.lines())
+                            .filteredOn(line -> line.matches(".*WARN io.revtree.store.settings .*appendfsync always.*"))
+                            .hasSize(warnings));
         } finally {
             System.setErr(err);
         }

@@ -65,7 +65,8 @@ final class ScriptedServer implements AutoCloseable {
     static String master(List<String> command) {
         return switch (command.get(0)) {
             case "HELLO" -> hello("master");
-            case "CONFIG" -> "*2\r\n" + text("maxmemory-policy") + text("noeviction");
+            case "CONFIG" ->
+                "*2\r\n" + text(command.get(2)) + text(command.contains("appendfsync") ? "always" : "noeviction");
             case "HGET" -> ABSENT;
             case "SUBSCRIBE" -> "*3\r\n" + text("subscribe") + text(command.get(1)) + ":1\r\n";
             default -> OK;

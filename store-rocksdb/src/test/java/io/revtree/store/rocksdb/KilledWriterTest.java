@@ -14,6 +14,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The system property {@code revtree.kills} sets the number of kills. */
 @DisplayName("After its writer was killed at a random time, a store")
@@ -36,15 +38,16 @@ class KilledWriterTest {
     private final Map<String, Long> checked = new HashMap<>();
     private long moment;
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?sync=false"})
     @DisplayName("has every acknowledged commit, and no incomplete one")
-    void hasEveryAcknowledgedCommit() throws Exception {
+    void hasEveryAcknowledgedCommit(String options) throws Exception {
         long seed = Long.getLong("revtree.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         String url = "rocksdb:" + folder.resolve("store");
         for (int kill = 1; kill <= KILLS; kill++) {
             String where = "kill " + kill + " of seed " + seed;
-            boolean opened = writeUntilKilled(url, random, where);
+            boolean opened = writeUntilKilled(url + options, random, where);
             // A reader leaves the log as the kill left it, for the next writer to find.
             String checkedUrl = kill % 2 == 0 && opened ? url + "?readonly=true" : url;
             try (KvStore store = KvStores.open(checkedUrl)) {
