@@ -2,8 +2,8 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(modules planner servers cassandra faults trees publishing keycloak frr jdk25 fuzz compare site release)
-container_parts=(tests integration modules servers cassandra faults trees publishing)
+full_parts=(modules planner servers versions cassandra faults trees publishing keycloak frr ansible jdk25 fuzz compare site release)
+container_parts=(tests integration modules servers versions cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
 verify() {
@@ -161,6 +161,23 @@ part_servers() {
     own_suites '**/*IT.java, !**/it/cassandra/*, !**/histories/*, !**/ConsumersIT.java, !**/ArchivesIT.java'
 }
 
+# on_conda_server PACKAGE TESTS: runs tests of the module integration-tests on a server from conda-forge. Of two options, the last counts.
+on_conda_server() {
+    local image
+    image=$(integration-tests/images/build --conda "$1")
+    echo "$image"
+    local container_options=("${container_options[@]}" "$image")
+    verify -Pfull -pl integration-tests -am -Dmodules.tests.skip -Dsuites.skip -Dpacking.skip -Dit.test="$2"
+}
+
+# Current versions of the servers, which Debian lacks.
+part_versions() {
+    local redis='Standalone*IT,io.revtree.it.redis.ServerIT,AppendOnlyFilesIT,DurabilityIT#redis*'
+    on_conda_server redis-server=8 "$redis"
+    on_conda_server valkey-server=9 "$redis"
+    on_conda_server postgresql=18 'Postgres*IT,DurabilityIT#postgres*'
+}
+
 part_cassandra() {
     own_suites '**/it/cassandra/*IT.java' -Dforks.own=2 -Dpacking.skip
 }
@@ -188,12 +205,26 @@ part_frr() {
     examples/frr/run
 }
 
+# The scripts replace private methods of Ansible. Debian's unstable suite has its newest version, and conda-forge a Python for that.
+part_ansible() {
+    local newest packages
+    newest=$(integration-tests/images/fetch sid ansible-core)
+    micromamba create -q -y -p "$work/ansible" --override-channels -c conda-forge ansible-core
+    packages=$("$work/ansible/bin/python" -c 'import site; print(site.getsitepackages()[0])')
+    rm -r "${packages:?}"/ansible{,_core-*}
+    cp -r "$newest"/usr/lib/python3/dist-packages/ansible{,_core-*} "$packages"
+    PATH=$work/ansible/bin:$PATH
+    ansible --version | grep core
+    verify -pl config-cli -am -Dtest='Ansible*Test,RenderingPipelineTest'
+}
+
 # With the compiler and the garbage collector that applications have, which matter to the tests of threads and of memory.
 part_jdk25() {
     local home suites='io/revtree/behaviours/*Test,!HostileBytesTest,!StarvingTest,RocksDbContractTest'
     suites+=',LinearizabilityTest,RandomHistoriesTest,GroupCommitTest'
+    suites+=',io/revtree/client/*Test,io/revtree/store/http/*Test,StoreOverHttpTest' # the users of the JDK's HTTP client
     home=$(jdk25)
-    JAVA_HOME=$home verify -pl config-core -am -Dtest="$suites" -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
+    JAVA_HOME=$home verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
 }
 
 # Jazzer fuzzes one target in each JVM, and picks its own seed.
