@@ -183,7 +183,10 @@ def censored(result: Any) -> tuple[Any, Any, Any]:
         return result.host, result.task, result.as_callback_task_result().result
     from ansible.executor.task_result import CallbackTaskResult
 
-    return result.host, result.task, CallbackTaskResult(host=result.host, task=result.task, utr=result.utr).result
+    values = CallbackTaskResult(host=result.host, task=result.task, utr=result.utr).result
+    for item, outcome in zip(values.get("results") or [], result.utr.loop_results or []):
+        item["failed"] = outcome.failed  # which these versions omit
+    return result.host, result.task, values
 
 
 def reason(values: Any) -> str:
