@@ -175,7 +175,8 @@ part_versions() {
     local redis='Standalone*IT,io.revtree.it.redis.ServerIT,AppendOnlyFilesIT,DurabilityIT#redis*'
     on_conda_server redis-server=8 "$redis"
     on_conda_server valkey-server=9 "$redis"
-    on_conda_server postgresql=18 'Postgres*IT,DurabilityIT#postgres*'
+    # Debian's pg_dump refuses a newer server.
+    on_conda_server postgresql=18 'Postgres*IT,!PostgresFaultsIT#aDump*,DurabilityIT#postgres*'
 }
 
 part_cassandra() {
