@@ -225,7 +225,8 @@ part_jdk25() {
     suites+=',LinearizabilityTest,RandomHistoriesTest,GroupCommitTest'
     suites+=',io/revtree/client/*Test,io/revtree/store/http/*Test,StoreOverHttpTest' # the users of the JDK's HTTP client
     home=$(jdk25)
-    JAVA_HOME=$home verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
+    JAVA_HOME=$home verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Dit.test=NONE \
+        -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
 }
 
 # Jazzer fuzzes one target in each JVM, and picks its own seed.
