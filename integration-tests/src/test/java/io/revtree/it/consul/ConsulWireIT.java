@@ -60,6 +60,7 @@ class ConsulWireIT {
             store.compareAndSetRef(REF, bytes("two"), null);
 
             assertThat(asked())
+                    .filteredOn(request -> !request.contains("/v1/agent/self"))
                     .hasSizeGreaterThanOrEqualTo(6)
                     .allSatisfy(request -> assertThat(request).containsPattern("[?&]consistent\\b"));
 

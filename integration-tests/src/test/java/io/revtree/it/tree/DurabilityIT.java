@@ -79,9 +79,10 @@ class DurabilityIT {
     }
 
     @Test
-    void consulInDevelopmentModeLosesWrites() {
+    void consulInDevelopmentModeLosesWritesAndIsReported() {
         try (Servers servers = start(Topology.CONSUL, "-dev -bootstrap-expect=0")) {
             assertThat(writesLostInAKill(servers)).isGreaterThanOrEqualTo(WRITES_MIN);
+            assertThat(warnings(url(servers))).singleElement().asString().contains("-dev");
         }
     }
 

@@ -160,6 +160,18 @@ final class ConsulHttp implements AutoCloseable {
     /** The keys with a prefix, and the index from which to wait for the next write. */
     record Reading(List<ConsulEntry> entries, long index) {}
 
+    /** Returns whether the agent runs with {@code -dev}; false if it does not tell, as to a token without {@code agent:read}. */
+    boolean isInDevMode() {
+        Request request = new Request.Builder()
+                .url(base.newBuilder().addPathSegments("v1/agent/self").build())
+                .build();
+        try {
+            return send(reading, request, false, response -> parse(response, ConsulJson::devMode, false));
+        } catch (StoreException e) {
+            return false;
+        }
+    }
+
     /** A reader of a response. */
     @FunctionalInterface
     private interface Receiver<T> {

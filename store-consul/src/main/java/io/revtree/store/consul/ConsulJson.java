@@ -48,6 +48,11 @@ final class ConsulJson {
         return member(json, "Results", results -> list(results, result -> member(result, "KV", ConsulJson::entry)));
     }
 
+    /** Parses an agent's description of itself, and returns whether it runs with {@code -dev}. */
+    static boolean devMode(JsonReader json) throws IOException {
+        return member(json, "DebugConfig", config -> member(config, "DevMode", JsonReader::nextBoolean));
+    }
+
     private static ConsulEntry entry(JsonReader json) throws IOException {
         String key = null;
         Long index = null;

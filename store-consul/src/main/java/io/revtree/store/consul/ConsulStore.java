@@ -24,6 +24,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A store in Consul's KV. A publish is one transaction if it fits into one.
@@ -43,6 +45,8 @@ final class ConsulStore implements KvStore {
      * Consul keeps all of them in memory.
      */
     static final StoreLimits LIMITS = new StoreLimits(380 * 1024, 4096, 16 << 20);
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.store.settings");
 
     private static final byte[] NOTHING = new byte[0];
     private static final int READ_BATCH = Transaction.OPERATIONS_MAX / 2;
@@ -71,6 +75,12 @@ final class ConsulStore implements KvStore {
         ConsulStore store = new ConsulStore(url, shared);
         try {
             store.http.read(store.layout.forReading().refs());
+            if (store.http.isInDevMode()) {
+                LOG.warn(
+                        "Consul at {} runs with -dev, so it loses all commits when it stops; start it with -server and"
+                                + " -data-dir instead",
+                        url);
+            }
             return store;
         } catch (RuntimeException e) {
             store.close();
