@@ -2,6 +2,7 @@ package io.revtree;
 
 import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.check.gate.SchemaPair;
+import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.ComparedTrees;
 import io.revtree.internal.commit.repository.Repository;
@@ -160,7 +161,7 @@ public final class ConfigDiff {
 
     GuardedChange asChange() {
         return new GuardedChange(
-                states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false);
+                states.effective(whole()), null, !schemaChanges().isEmpty(), path -> false, Guard.Rollbacks.NONE);
     }
 
     /** See {@link io.revtree.internal.bridge.Bridge#forEachHeir}. */

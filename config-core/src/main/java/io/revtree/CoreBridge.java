@@ -155,6 +155,11 @@ final class CoreBridge implements Bridge {
     }
 
     @Override
+    public void checkRollbacks(CommitGuard.Change change, Region protect, Region readable) {
+        ((GuardedChange) change).checkRollbacks(protect, readable);
+    }
+
+    @Override
     public String inputsDigest(CommitGuard.Change change, List<String> reads) {
         return ChangeHash.ofInputs(
                 ((GuardedChange) change).trees(),

@@ -2,6 +2,7 @@ package io.revtree;
 
 import com.google.protobuf.ByteString;
 import io.revtree.internal.bridge.ChangedPlace;
+import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.check.secrets.InheritedSecrets;
 import io.revtree.internal.check.secrets.SecretRoutes;
 import io.revtree.internal.check.secrets.TreeSecrets;
@@ -29,7 +30,11 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the places whose own changes are not held against the author
  */
 record GuardedChange(
-        EffectiveChange trees, @Nullable TreeSecrets secrets, boolean changesSchema, Predicate<ConfigPath> skipped)
+        EffectiveChange trees,
+        @Nullable TreeSecrets secrets,
+        boolean changesSchema,
+        Predicate<ConfigPath> skipped,
+        Guard.Rollbacks rollbacks)
         implements CommitGuard.Change {
 
     @Override
@@ -119,6 +124,12 @@ record GuardedChange(
         return Stream.concat(
                 layers.map(LazyPath::toString),
                 ofSecrets.values().stream().map(layer -> layer.isIn(readable) ? layer.toString() : ""));
+    }
+
+    void checkRollbacks(Region protect, Region readable) {
+        if (trees.inherits()) {
+            rollbacks.check(trees, protect.set(), readable.set());
+        }
     }
 
     boolean mayUncoverSecret(Supplier<Stream<ConfigDiff>> waiting) {

@@ -22,6 +22,7 @@ import io.revtree.service.request.Patch;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import io.revtree.service.root.RootService;
+import io.revtree.store.KvStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +45,10 @@ final class LayeredFleet implements AutoCloseable, AccessPolicy {
     final ConfigRoot root;
 
     LayeredFleet(Path folder) {
+        this(folder, ServedNetwork.memory());
+    }
+
+    LayeredFleet(Path folder, KvStore kept) {
         Keyring keys = Keyring.generate(folder.resolve("key"));
         Schema schema = Schema.builder(ROOT)
                 .child("estate.Root.groups", "id")
@@ -65,7 +70,7 @@ final class LayeredFleet implements AutoCloseable, AccessPolicy {
                 hosts { id: "h3" groups: "core" mtu: 1400 }
                 hosts { id: "x" groups: "vault" }""");
         served = new ServedNetwork(
-                ServedNetwork.memory(),
+                kept,
                 store -> ConfigRoot.builder(store, schema)
                         .keyring(keys)
                         .formatVersion(2)

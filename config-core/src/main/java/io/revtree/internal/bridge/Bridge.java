@@ -237,6 +237,13 @@ public interface Bridge {
     /** Returns whether a node may inherit another secret after a change, once one of some waiting changes is rolled back. */
     boolean mayUncoverSecret(CommitGuard.Change change, Supplier<Stream<ConfigDiff>> waiting);
 
+    /**
+     * Refuses a change after which the rollback of a waiting commit would change a protected heir in a new way.
+     *
+     * @param readable the nodes that the refusal may name
+     */
+    void checkRollbacks(CommitGuard.Change change, Region protect, Region readable);
+
     /** Returns the differences of two whole states as a guard would see them. */
     CommitGuard.Change asChange(ConfigDiff diff);
 

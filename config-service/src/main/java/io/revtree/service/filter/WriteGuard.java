@@ -52,11 +52,20 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
         }
         if (permit.isByRules()) {
             checkLayers(change);
-            checkRollbacks(change);
+            checkUncoveredSecrets(change);
         }
         if (passage == Passage.DIRECT) {
             permit.protections(branch).forEach(each -> checkProtection(change, each.region()));
+            checkRollbacks(change);
         }
+    }
+
+    /** Refuses a change after which a rollback would change a protected node beyond what was reviewed. No approval lifts that. */
+    public void checkRollbacks(Change change) {
+        permit.protections(branch).stream()
+                .map(Permit.Protected::region)
+                .reduce(Region::union)
+                .ifPresent(protect -> Bridge.CORE.checkRollbacks(change, protect, permit.readable()));
     }
 
     /** A driver gets all that its target inherits, so the author must be allowed to know that. */
@@ -73,7 +82,7 @@ public record WriteGuard(Permit permit, String branch, Passage passage, String w
     }
 
     /** Nothing refuses a rollback, so the write that it would turn into a gain is refused instead. */
-    private void checkRollbacks(Change change) {
+    private void checkUncoveredSecrets(Change change) {
         if (Bridge.CORE.mayUncoverSecret(change, () -> permit.waitingChanges(written)) && !permit.revealsAll()) {
             throw new RequestException(
                     RequestException.Reason.FORBIDDEN,

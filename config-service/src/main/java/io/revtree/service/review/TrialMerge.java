@@ -9,6 +9,7 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigException;
 import io.revtree.ConfigPreview;
 import io.revtree.ConfigRoot;
+import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.Region;
@@ -74,6 +75,9 @@ final class TrialMerge {
     /** The reason for which there is no change to approve; null if there is one. */
     private @Nullable ConfigException obstacle;
 
+    /** The reason for which the change cannot land before a waiting commit is decided; null if there is none. It can be approved. */
+    private @Nullable DeadlineException delay;
+
     /** @param options the options of the caller's commits */
     TrialMerge(ConfigRoot root, CommitOptions options, ReadFilter filter, ProposalView view) {
         this.root = root;
@@ -102,6 +106,13 @@ final class TrialMerge {
         this.change =
                 Objects.requireNonNullElseGet(seen.get(), () -> view.diff().forRights(root));
         this.approvers = new Approvers(permit, entry, change, preview.changeId(), commits.authors());
+        try {
+            if (obstacle == null) {
+                guard().checkRollbacks(change);
+            }
+        } catch (DeadlineException e) {
+            delay = e;
+        }
     }
 
     /** Goes on with the record that an approval has left. The merge is the same, so it is not tried again. */
@@ -199,13 +210,19 @@ final class TrialMerge {
             ConfigPreview shown = shown();
             throw new RuleViolationException(shown.violations(), shown.violationCount());
         }
+        if (delay != null) {
+            throw delay;
+        }
         checkApprovals(approvers);
     }
 
     private void checkRights(CommitGuard.Change judged) {
-        WriteGuard guard = new WriteGuard(permit, entry.getInto(), Passage.PROPOSAL);
-        CommitOptions unused = guard.options(); // refuses a caller who may write nothing there
-        guard.judge(judged);
+        CommitOptions unused = guard().options(); // refuses a caller who may write nothing there
+        guard().judge(judged);
+    }
+
+    private WriteGuard guard() {
+        return new WriteGuard(permit, entry.getInto(), Passage.PROPOSAL);
     }
 
     private void checkChange(@Nullable ChangeId expect) {
@@ -238,6 +255,7 @@ final class TrialMerge {
     ConfigBranch landingTarget() {
         return target(landing -> {
                     checkRights(landing);
+                    guard().checkRollbacks(landing);
                     checkApprovals(approvers.of(landing));
                 })
                 .with(CommitOptions.standard().expect(changeId()));
@@ -263,7 +281,7 @@ final class TrialMerge {
     Proposal.Status status() {
         if (!preview.conflicts().isEmpty()) {
             return Proposal.Status.CONFLICTS;
-        } else if (obstacle != null || preview.violationCount() > 0) {
+        } else if (obstacle != null || delay != null || preview.violationCount() > 0) {
             return Proposal.Status.BLOCKED;
         }
         return approvers.missing() > 0 ? Proposal.Status.NEEDS_APPROVAL : Proposal.Status.READY;
@@ -302,7 +320,10 @@ final class TrialMerge {
         return switch (status()) {
             case NEEDS_APPROVAL -> refusal(() -> checkApprovals(approvers));
             case READY -> permit.caller().name() + " may not make this change, so somebody else must land it";
-            default -> obstacle != null && view.isAllReadable() ? obstacle.getMessage() : refusal;
+            default ->
+                obstacle != null && view.isAllReadable()
+                        ? obstacle.getMessage()
+                        : delay != null ? delay.getMessage() : refusal;
         };
     }
 

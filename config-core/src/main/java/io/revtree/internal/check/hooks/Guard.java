@@ -36,7 +36,20 @@ public record Guard(
                 EffectiveChange change,
                 @Nullable TreeSecrets secrets,
                 boolean changesSchema,
-                Predicate<ConfigPath> skipped);
+                Predicate<ConfigPath> skipped,
+                Rollbacks rollbacks);
+    }
+
+    /** The rollbacks of waiting commits that may follow a commit. */
+    public interface Rollbacks {
+        Rollbacks NONE = (change, protect, readable) -> {};
+
+        /**
+         * Refuses the commit's change if one of them would then change a protected heir in a new way.
+         *
+         * @param readable the nodes that the refusal may name
+         */
+        void check(EffectiveChange change, NodeSet protect, NodeSet readable);
     }
 
     /** Returns this guard for another commit. */
@@ -45,8 +58,9 @@ public record Guard(
     }
 
     /** Judges the whole change of a commit. */
-    public void judgeCommit(EffectiveChange change, @Nullable TreeSecrets secrets, boolean changesSchema) {
-        judge.judge(change, secrets, changesSchema, ofHooks::contains);
+    public void judgeCommit(
+            EffectiveChange change, @Nullable TreeSecrets secrets, boolean changesSchema, Rollbacks rollbacks) {
+        judge.judge(change, secrets, changesSchema, ofHooks::contains, rollbacks);
     }
 
     /** Judges one edit of a transaction, which before hooks are about to see. */
@@ -56,7 +70,7 @@ public record Guard(
 
     /** Judges a part of a change, whose heirs are judged with the whole. */
     public void judgeOwnValues(Tree before, Tree after, boolean changesSchema, Predicate<ConfigPath> skipped) {
-        judge.judge(new EffectiveChange(before, after, null, null), null, changesSchema, skipped);
+        judge.judge(new EffectiveChange(before, after, null, null), null, changesSchema, skipped, Rollbacks.NONE);
     }
 
     /** Notes what before hooks have made of an edit. */

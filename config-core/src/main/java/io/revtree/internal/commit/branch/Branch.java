@@ -368,10 +368,11 @@ public final class Branch {
                         repository.ancestor(
                                 Objects.requireNonNull(repository.commits().parent(waiting)), after),
                         after,
-                        false);
+                        false,
+                        Guard.Rollbacks.NONE);
             }
         }
-        return drafter.judged(head, guard, update);
+        return drafter.judged(head, guard, update, schema -> deadlines.get().possibleRollbacks(this, head, schema));
     }
 
     /** Returns the id of the change that a draft makes, for its announcer. */

@@ -1,7 +1,9 @@
 package io.revtree.internal.commit.branch;
 
 import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.function.Function;
@@ -22,6 +24,9 @@ public interface DeadlineGuard {
 
     /** Returns the commits among the first parents of a head that can still be rolled back. */
     List<CommitObject> undecided(Branch branch, CommitObject head);
+
+    /** Returns the rollbacks that may follow a commit with a schema on a head. */
+    Guard.Rollbacks possibleRollbacks(Branch branch, BranchHead head, BlobId schema);
 
     /**
      * Returns the sequences of a head's commits that are undecided, or that came after such a one and were rolled back.

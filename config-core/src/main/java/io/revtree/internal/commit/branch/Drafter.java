@@ -37,6 +37,7 @@ import io.revtree.store.BlobId;
 import io.revtree.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +142,8 @@ final class Drafter {
      * Returns an update after its guard has let it pass. A fast-forward becomes a merge, since listeners would get each unjudged
      * commit on its way.
      */
-    BranchUpdate judged(BranchHead base, Guard guard, BranchUpdate update) {
+    BranchUpdate judged(
+            BranchHead base, Guard guard, BranchUpdate update, Function<BlobId, Guard.Rollbacks> rollbacks) {
         BlobId own = base.commit().schema();
         BlobId brought = brought(update, own);
         // Any commit of a program stores the additions of its schema, which the author has not asked for.
@@ -167,7 +169,7 @@ final class Drafter {
                 was = base.tree().in(repository.storedContext(own), known);
                 now = withOlderTypes(after, was.context(), known);
             }
-            judge(guard, repository.schemas().pair(own, brought), was, now, changesSchema);
+            judge(guard, repository.schemas().pair(own, brought), was, now, changesSchema, rollbacks.apply(brought));
             return update.with(after);
         }
         guard.judgeOwnValues(was, now, changesSchema && !catchUp.bringsSchema(own, brought), catchUp.places(was, now));
@@ -176,12 +178,19 @@ final class Drafter {
     }
 
     /** Lets a guard judge the change between two trees of one context, with its effect on heirs. */
-    void judge(Guard guard, SchemaPair schemas, Tree before, Tree after, boolean changesSchema) {
+    void judge(
+            Guard guard,
+            SchemaPair schemas,
+            Tree before,
+            Tree after,
+            boolean changesSchema,
+            Guard.Rollbacks rollbacks) {
         EffectiveChange change = repository
                 .checks()
                 .rules()
                 .effective(schemas, before, after, landed.get().tree());
-        guard.judgeCommit(change, change.inherits() ? repository.secrets().of(schemas.after()) : null, changesSchema);
+        guard.judgeCommit(
+                change, change.inherits() ? repository.secrets().of(schemas.after()) : null, changesSchema, rollbacks);
     }
 
     /** Returns the schema that an update brings to a head with another one. */

@@ -93,6 +93,11 @@ public final class EffectiveNode {
                         .toByteArray());
     }
 
+    /** Returns the effective fields as a value. */
+    public NestedValue value() {
+        return valueOf(fields());
+    }
+
     /** Returns this node with only the values of its layers. */
     public EffectiveNode withoutOwn() {
         return new EffectiveNode(layering, place, chain, EncodedFields.NONE);
@@ -101,7 +106,7 @@ public final class EffectiveNode {
     /** Returns all values with their origins, in the order of the node's JSON. */
     public List<Origin> origins() {
         NestedValue ownValues = valueOf(own.toByteArray());
-        return units(valueOf(fields()))
+        return units(value())
                 .map(value -> new Origin(value, strongest(ownValues, value.pathByPositions())))
                 .toList();
     }

@@ -11,6 +11,7 @@ import io.revtree.internal.tree.node.ResolvedPath;
 import io.revtree.internal.tree.node.TreeContext;
 import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.LazyPath;
+import io.revtree.internal.tree.walk.NodePair;
 import io.revtree.internal.tree.walk.NodeWalk;
 import io.revtree.internal.tree.walk.RefersToPath;
 import java.lang.ref.WeakReference;
@@ -93,6 +94,28 @@ public final class EffectiveTree {
                 place,
                 kept(chains, key, () -> new LayerChain(this, place, layering.direct(place, own))),
                 own);
+    }
+
+    /** Returns whether any node could name a place as its layer, given by any version of the schema. */
+    public boolean canBeLayer(LazyPath place) {
+        LazyPath typed = place.typedBy(layering.types.root());
+        return typed != null && layering.canBeLayer(typed);
+    }
+
+    /** Returns whether two states of a layer or an heir differ in existence, or in a field that is inherited or names layers. */
+    public boolean changesInheritance(NodePair pair) {
+        LazyPath typed = pair.place().typedBy(layering.types.root());
+        if (typed == null || pair.keepsOwn() || !(layering.heirs.containsKey(typed.type()) || canBeLayer(typed))) {
+            return false;
+        }
+        EncodedFields before = EncodedFields.of(pair.ownBefore());
+        EncodedFields after = EncodedFields.of(pair.reversed().ownBefore());
+        return pair.before() == null
+                || pair.after() == null
+                || Stream.concat(
+                                before.differingFrom(after).numbers(),
+                                after.differingFrom(before).numbers())
+                        .anyMatch(number -> layering.takesPart(typed.type(), number));
     }
 
     /** Passes on the nodes that could be layers, in path order. */

@@ -163,6 +163,17 @@ public final class Layering {
                         || !naming(new LayerSource.Fixed(place)).isEmpty());
     }
 
+    /** Returns whether a field is passed on, is inherited, names layers, or may hide an inherited member of its oneof. */
+    boolean takesPart(NodeType type, int number) {
+        FieldDescriptor field = type.descriptor().findFieldByNumber(number);
+        return passed.getOrDefault(type, Set.of()).contains(number)
+                || (field != null && field.getRealContainingOneof() != null)
+                || heir(type).numbers().values().stream().anyMatch(each -> each.containsValue(number))
+                || heir(type).sources().stream()
+                        .anyMatch(source -> source instanceof LayerSource.Referred named
+                                && named.field().getNumber() == number);
+    }
+
     /** Returns the types that have a source of layers. */
     Set<NodeType> naming(LayerSource source) {
         return bySource.getOrDefault(source, Set.of());

@@ -49,7 +49,7 @@ public final class Deadlines implements Workflow {
         this.settler = new Settler(repository, history, records, countdowns, branches, ledgers, others, endings);
         this.keeper = new Keeper(repository, records, countdowns, settler, endings);
         ledgers.traceThrough(records::merges);
-        branches.guardDeadlines(new Recorder(repository, records, countdowns, keeper, ledgers));
+        branches.guardDeadlines(new Recorder(repository, history, records, countdowns, keeper, ledgers));
     }
 
     /** Returns the requests of one caller. */

@@ -3,9 +3,11 @@ package io.revtree.internal.workflow.deadline;
 import io.revtree.CorruptObjectException;
 import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
+import io.revtree.TransactionId;
 import io.revtree.UnreadableTreeException;
 import io.revtree.deadline.DeadlineProtos.Entry;
 import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.BranchUpdate;
@@ -17,14 +19,19 @@ import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
+import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.workflow.ledger.Ledgers;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -38,13 +45,24 @@ final class Recorder implements DeadlineGuard {
     private static final int SUBJECT_CHARS_MAX = 200;
 
     private final Repository repository;
+    private final HistoryIndex history;
     private final DeadlineRecords records;
     private final Countdowns countdowns;
     private final Keeper keeper;
     private final Ledgers ledgers;
 
-    Recorder(Repository repository, DeadlineRecords records, Countdowns countdowns, Keeper keeper, Ledgers ledgers) {
+    /** The commits with deadlines that are under way. Other commits can build on their drafts before these have records. */
+    private final Set<TransactionId> underWay = ConcurrentHashMap.newKeySet();
+
+    Recorder(
+            Repository repository,
+            HistoryIndex history,
+            DeadlineRecords records,
+            Countdowns countdowns,
+            Keeper keeper,
+            Ledgers ledgers) {
         this.repository = repository;
+        this.history = history;
         this.records = records;
         this.countdowns = countdowns;
         this.keeper = keeper;
@@ -70,7 +88,12 @@ final class Recorder implements DeadlineGuard {
     @Override
     public Draft commit(Branch branch, CommitInfo info, CommitAttempt attempt, Function<CommitAttempt, Draft> commit) {
         checkDeadline(branch, info);
-        return commit.apply(new Recorded(branch, info, attempt));
+        underWay.add(info.transaction());
+        try {
+            return commit.apply(new Recorded(branch, info, attempt));
+        } finally {
+            underWay.remove(info.transaction());
+        }
     }
 
     private void checkDeadline(Branch branch, CommitInfo info) {
@@ -135,6 +158,20 @@ final class Recorder implements DeadlineGuard {
         return undecided(branch, commits, head)
                 .map(entry -> commits.read(RecordIds.id(entry.getCommit())))
                 .toList();
+    }
+
+    @Override
+    public Guard.Rollbacks possibleRollbacks(Branch branch, BranchHead head, BlobId schema) {
+        return (change, protect, readable) -> new PossibleRollbacks(repository, history, branch, head, schema)
+                .check(change, undecidedWithDrafts(branch, head.commit()), protect, readable);
+    }
+
+    /** The drafts are read first, so that one which is published meanwhile is found by its record. */
+    private List<CommitObject> undecidedWithDrafts(Branch branch, CommitObject head) {
+        Map<BlobId, CommitObject> all = new HashMap<>(branch.unpublished());
+        all.values().removeIf(draft -> !underWay.contains(draft.transaction()) || draft.sequence() > head.sequence());
+        undecided(branch, head).forEach(commit -> all.put(commit.id(), commit));
+        return List.copyOf(all.values());
     }
 
     private Stream<Entry> undecided(Branch branch, Commits commits, CommitObject head) {

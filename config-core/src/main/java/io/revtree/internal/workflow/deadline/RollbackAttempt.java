@@ -17,6 +17,7 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.workflow.records.RecordIds;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +124,12 @@ final class RollbackAttempt implements CommitAttempt {
         replayed = null; // one that throws is half advanced
         if (tree == null || !tree.advanceTo(head)) {
             tree = new RollbackTree(
-                    repository, history, branch, target, head.commit().schema());
+                    repository,
+                    history,
+                    branch,
+                    target,
+                    List.of(),
+                    head.commit().schema());
             boolean unused = tree.advanceTo(head);
         }
         replayed = tree;

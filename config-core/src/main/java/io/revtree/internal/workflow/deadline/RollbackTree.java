@@ -66,6 +66,9 @@ final class RollbackTree {
     /** The sequences of the commits that did so. */
     private final Set<Long> rollbacks = new HashSet<>();
 
+    /** The sequences of later commits that are left out together with the target. */
+    private final Set<Long> alongside = new HashSet<>();
+
     private final Set<Long> skipped = new HashSet<>();
     private final Listing stays = new Listing();
     private Map<BlobId, BranchHead> drafts = Map.of();
@@ -81,8 +84,19 @@ final class RollbackTree {
     /** The change of the commit itself. */
     private @Nullable Replay own;
 
-    /** Prepares for heads with a schema. Its types are used even if the program lacks some, so that all fields merge one by one. */
-    RollbackTree(Repository repository, HistoryIndex history, Branch branch, CommitObject target, BlobId schema) {
+    /**
+     * Prepares for heads with a schema. Its types are used even if the program lacks some, so that all fields merge one by one.
+     *
+     * @param later the commits after the target that are left out too, to foresee the result of several rollbacks
+     */
+    RollbackTree(
+            Repository repository,
+            HistoryIndex history,
+            Branch branch,
+            CommitObject target,
+            List<CommitObject> later,
+            BlobId schema) {
+        later.forEach(commit -> alongside.add(commit.sequence()));
         this.repository = repository;
         this.history = history;
         this.branch = branch;
@@ -104,11 +118,15 @@ final class RollbackTree {
      * not follow the last one, or another commit was rolled back in between.
      */
     boolean advanceTo(BranchHead head) {
+        return head.commit().schema().equals(schema) && replayTo(head.commit());
+    }
+
+    /** Does the same for a head whose schema may be older. */
+    boolean replayTo(CommitObject head) {
         drafts = branch.unpublishedHeads();
         commits = repository.commits().with(branch.unpublished());
         CommitObject from = reached;
-        if (!head.commit().schema().equals(schema)
-                || (from != null && !commits.isFirstParentAncestor(from, head.commit()))) {
+        if (from != null && !commits.isFirstParentAncestor(from, head)) {
             return false;
         }
         if (done != null) {
@@ -118,7 +136,7 @@ final class RollbackTree {
         // 1. Go back, and keep the newest commit of each batch.
         List<CommitObject> batches = new ArrayList<>();
         long start = from == null ? target.sequence() - 1 : from.sequence();
-        CommitObject first = head.commit();
+        CommitObject first = head;
         IndexReader index = history.reader();
         while (first.sequence() > start) {
             long floor = index.boundaryBelow(first);
@@ -177,9 +195,14 @@ final class RollbackTree {
         return stays;
     }
 
-    /** Returns the tree for the head of the last {@link #advanceTo}, with that head's types. */
-    Tree treeFor(BranchHead head) {
-        Tree now = branch.treeOf(head, types);
+    /** Replays a change that would follow the last head. */
+    void follow(Tree before, Tree after) {
+        with = with == null ? null : with.following(before, after, conflict -> MergeChoice.OURS);
+        without = Objects.requireNonNull(without).following(before, after, conflict -> MergeChoice.OURS);
+    }
+
+    /** Returns the result of the rollback for the tree up to which history is replayed. Both have the types of the schema. */
+    Tree rolledBack(Tree now) {
         Replay replay = Objects.requireNonNull(without);
         // A conflict here is with what an earlier rollback has left: the edit of a hook, or a secret that was sealed
         // anew.
@@ -187,9 +210,14 @@ final class RollbackTree {
                 ? replay.at(now)
                 : replay.carried(with.at(now), replay.at(now), now, conflict -> MergeChoice.THEIRS);
         // Old secrets take the texts that a resealing has given them since.
-        Tree next = repository
+        return repository
                 .merger(schema, CommitKeys.NONE, branch.head().commit())
                 .carried(now, replayed);
+    }
+
+    /** Returns the tree for the head of the last {@link #advanceTo}, with that head's types. */
+    Tree treeFor(BranchHead head) {
+        Tree next = rolledBack(branch.treeOf(head, types));
         try {
             return next.in(head.tree().context(), branch.head().tree());
         } catch (SchemaMismatchException e) {
@@ -245,7 +273,10 @@ final class RollbackTree {
     }
 
     private boolean mayBeOmitted(long sequence) {
-        return sequence == target.sequence() || rolledBack.contains(sequence) || rollbacks.contains(sequence);
+        return sequence == target.sequence()
+                || alongside.contains(sequence)
+                || rolledBack.contains(sequence)
+                || rollbacks.contains(sequence);
     }
 
     private int[] hashes() {
@@ -259,7 +290,8 @@ final class RollbackTree {
         boolean isWhole = parent.sequence() == commit.sequence() - 1;
         boolean isTarget = isWhole && commit.id().equals(target.id());
         boolean isSkipped = isWhole && (rolledBack.contains(commit.sequence()) || skipped.contains(commit.rollsBack()));
-        if (!isTarget && !isSkipped && !(mayMeet && meets(parent, commit))) {
+        boolean isLeftOut = isTarget || isSkipped || (isWhole && alongside.contains(commit.sequence()));
+        if (!isLeftOut && !(mayMeet && meets(parent, commit))) {
             return;
         }
         Tree before = tree(parent);
@@ -275,7 +307,7 @@ final class RollbackTree {
             with = isSkipped ? with.skipping(before, after, commit) : with.following(before, after, conflict -> winner);
         }
         Replay replay = Objects.requireNonNull(without);
-        without = isSkipped || isTarget
+        without = isLeftOut
                 ? replay.skipping(before, after, commit)
                 : replay.following(
                         before, after, conflict -> winner == MergeChoice.OURS ? stay(conflict, commit) : winner);
