@@ -48,6 +48,8 @@ enum Action {
     SET_INHERITED(0),
     /** Every fifth script has this step at fixed places. It takes a change of both teams' profiles one approval further. */
     REVIEW_TOGETHER(0),
+    /** Two of seven scripts protect a device that inherits, and have this step at fixed places. It edits that device or a layer. */
+    EDIT_PROTECTED_HEIR(0),
     RESTORE_BACKUP(1),
     PRUNE(3),
     REKEY(3),

@@ -15,6 +15,7 @@ import io.revtree.cli.draft.SchemaDraft;
 import io.revtree.service.FirstChanges;
 import io.revtree.service.Outcome;
 import io.revtree.service.TreeHead;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.SchemaWrite;
 import io.revtree.service.request.Write;
 import io.revtree.status.Reconcilers;
@@ -101,6 +102,9 @@ final class AdminCommands {
         int number = 100 + step.number();
         Schema omitting = changed(product.root().at(branch).schema(), "note", DescriptorProto.Builder::removeField);
         Cell cell = new Cell(step.device(product.plain(branch)), "extra" + number);
+        if (product.policy.protectsDevice() && cell.isWithin(User.PROTECTED_DEVICE)) {
+            throw new Step.Inapplicable(); // only a server enforces protections
+        }
         String value = step.value(cell.field());
         log(step, "# a program without Dev.note sets " + cell + "=" + value + CheckedCalls.flags(branch, null));
         Values before = product.plain(branch);
@@ -318,7 +322,11 @@ final class AdminCommands {
         Cell lost = new Cell(step.device(product.plain(MAIN)), "note");
         log(step, "revtree backup bk; revtree set " + lost + "=lost; revtree copy --from rocksdb:bk --to NEW");
         KvStore backup = product.backup();
-        product.as(User.ADMIN).head(MAIN).write(TreeCommands.assignment(lost, "lost"), CheckedCalls.options(false));
+        product.as(User.ADMIN)
+                .head(MAIN)
+                .write(
+                        TreeCommands.assignment(lost, "lost"),
+                        CheckedCalls.options(false).by(Passage.OVERRIDE));
         letDevicesWork.run();
         product.restore(backup);
         history.waiting().forEach(change -> change.isWaiting = false); // a copy has no deadlines

@@ -55,6 +55,8 @@ final class Installation implements AutoCloseable {
 
     private static final FileDescriptorSet FILES = compile();
 
+    final User.Policy policy;
+
     private final Clock clock;
     private final Driver<Message> driver;
     private final Map<String, String> plainBySealed = new HashMap<>();
@@ -73,10 +75,11 @@ final class Installation implements AutoCloseable {
     Installation(Path keyFile, Clock clock, Driver<Message> driver, Set<Action> actions) {
         this.clock = clock;
         this.driver = driver;
+        policy = new User.Policy(actions.contains(Action.EDIT_PROTECTED_HEIR));
         keyring = Keyring.generate(keyFile);
         Schema.Builder types =
                 Schema.builder(FILES, "Net").rules().secret("Dev.pw").sealWith(keyring.publicKey());
-        if (actions.contains(Action.SET_INHERITED)) {
+        if (actions.contains(Action.SET_INHERITED) || policy.protectsDevice()) {
             types.refersTo("Dev.prof", "/profs")
                     .inherits("Dev", "prof", "..")
                     .secret("Site.pwd")
@@ -106,7 +109,7 @@ final class Installation implements AutoCloseable {
     private void start() {
         root = ConfigRoot.builder(store).clock(clock).keyring(keyring).load();
         service = new RootService(root, false);
-        access = new Access(root, () -> User.POLICY, caller -> caller);
+        access = new Access(root, () -> policy, caller -> caller);
         reconciler = options.apply(push()).start(driver);
         agents = new AgentService(root, service.codec());
         if (notifier != null) {

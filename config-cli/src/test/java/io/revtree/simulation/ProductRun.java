@@ -7,6 +7,7 @@ import io.revtree.ConfigException;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.service.TreeHead;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.RequestException;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.TargetQuery;
@@ -80,7 +81,7 @@ final class ProductRun {
         history = new ServedHistory(product, devices);
         calls = new CheckedCalls(product, history, transcript);
         tree = new TreeCommands(product, history, calls);
-        proposals = new ProposalCommands(product, calls, tree);
+        proposals = new ProposalCommands(product, history, calls, tree);
         admin = new AdminCommands(product, devices, history, calls);
         folders = User.TEAMS.stream()
                 .map(team -> new TeamFolder(team, product, history, calls))
@@ -95,8 +96,11 @@ final class ProductRun {
                 Map<String, String> shared = Map.of("vlan", "1", "prof", profile);
                 Values device = TreeCommands.device(
                         path, field -> shared.getOrDefault(field, team.marker() + field + "-" + profile));
-                TreeHead head = product.as(team).head(MAIN);
-                head.write(TreeCommands.addition(head, path, device), CheckedCalls.options(false));
+                boolean isProtected = product.policy.protectsDevice() && path.equals(User.PROTECTED_DEVICE);
+                TreeHead head = product.as(isProtected ? User.ADMIN : team).head(MAIN);
+                head.write(
+                        TreeCommands.addition(head, path, device),
+                        CheckedCalls.options(false).by(isProtected ? Passage.OVERRIDE : Passage.DIRECT));
             }
         }
         User.TEAMS.forEach(team -> product.root().branch(team.branch(), MAIN));
@@ -169,7 +173,10 @@ final class ProductRun {
             transcript.add("           refused: " + e.getMessage());
             boolean isFailure =
                     EnumSet.range(FaultKind.TOO_LARGE, FaultKind.INTERNAL).contains(RequestException.kindOf(e));
-            boolean isUnjust = isOwnWork(step) && RequestException.isForbidden(e) && !waitsForDeadline(e);
+            boolean isUnjust = isOwnWork(step)
+                    && RequestException.isForbidden(e)
+                    && !waitsForDeadline(e)
+                    && !namesProtectedDevice(e);
             Promise.REFUSALS_ARE_SOUND.check(!isFailure && !isUnjust, e);
             if (!(e instanceof MergeConflictException conflict) || mayMisjudgeSecrets(step.user(), conflict)) {
                 return Ending.REFUSED;
@@ -195,6 +202,12 @@ final class ProductRun {
     private boolean waitsForDeadline(ConfigException refusal) {
         return String.valueOf(refusal.getMessage()).contains("could uncover a secret")
                 && !product.root().confirmations().unconfirmed().isEmpty();
+    }
+
+    private boolean namesProtectedDevice(ConfigException refusal) {
+        return product.policy.protectsDevice()
+                && refusal instanceof RequestException request
+                && request.reason() == RequestException.Reason.PROTECTED;
     }
 
     private boolean isOwnWork(Step step) {
@@ -229,6 +242,7 @@ final class ProductRun {
             case AMEND -> proposals.amend(step);
             case APPROVE -> proposals.approve(step);
             case REVIEW_TOGETHER -> proposals.reviewTogether(step);
+            case EDIT_PROTECTED_HEIR -> proposals.editProtectedHeir(step);
             case LAND -> proposals.land(step);
             case EXPORT -> folder.export(step);
             case FOREIGN_EXPORT -> folder.exportElsewhere(step);

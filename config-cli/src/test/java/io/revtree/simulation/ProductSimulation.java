@@ -59,6 +59,9 @@ final class ProductSimulation {
                 .map(step -> seed % 7 < 3 && step.number() % 4 == 1
                         ? new Step(step.number(), Action.SET_INHERITED, step.seed())
                         : step)
+                .map(step -> (seed % 7 == 2 || seed % 7 == 3) && step.number() % 3 != 1
+                        ? new Step(step.number(), Action.EDIT_PROTECTED_HEIR, step.seed())
+                        : step)
                 .map(step -> seed % 4 == 0 && step.number() % 8 == 2
                         ? new Step(step.number(), Action.ROLL_OUT, step.seed())
                         : step)

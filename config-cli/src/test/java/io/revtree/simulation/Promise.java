@@ -13,6 +13,8 @@ enum Promise {
     NOTHING_LOST,
     /** A rollback leaves no value of its commit behind, and takes away none that a writer was told to be in place. */
     TAKEN_BACK_WHOLE,
+    /** The effective values of a protected node change only by an approved proposal, the announced rollback of one, or a recorded override. */
+    REVIEW_IS_NOT_PASSED,
     /** A prune, a rekey or somebody else's export changes no later outcome, except into a clear refusal. */
     UPKEEP_IS_INVISIBLE,
     /** A refusal is a known kind of error, and a team's ordinary work needs no further rights. */

@@ -3,12 +3,16 @@ package io.revtree.simulation;
 import static io.revtree.simulation.Installation.MAIN;
 
 import io.revtree.ChangeId;
+import io.revtree.FieldPath;
 import io.revtree.service.Outcome;
 import io.revtree.service.Proposal;
 import io.revtree.service.Proposals;
 import io.revtree.service.Review;
 import io.revtree.service.TreeService;
+import io.revtree.service.request.Edit;
 import io.revtree.service.request.Passage;
+import io.revtree.service.request.Patch;
+import io.revtree.service.request.RequestException;
 import io.revtree.service.request.Write;
 import io.revtree.service.request.WriteOptions;
 import java.util.ArrayList;
@@ -24,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The commands that propose, review and land changes. */
 final class ProposalCommands {
     private final Installation product;
+    private final ServedHistory history;
     private final CheckedCalls calls;
     private final TreeCommands tree;
 
@@ -40,8 +45,9 @@ final class ProposalCommands {
 
     private final Map<String, ChangeId> sharedApprovals = new HashMap<>();
 
-    ProposalCommands(Installation product, CheckedCalls calls, TreeCommands tree) {
+    ProposalCommands(Installation product, ServedHistory history, CheckedCalls calls, TreeCommands tree) {
         this.product = product;
+        this.history = history;
         this.calls = calls;
         this.tree = tree;
     }
@@ -104,18 +110,66 @@ final class ProposalCommands {
         Optional<Outcome> seen = approved.getOrDefault(id, List.of()).stream()
                 .filter(each -> Objects.equals(each.changeId(), now.changeId()))
                 .findFirst();
-        Values before = product.plain(MAIN).within(User.PROTECTED);
+        Values before = history.protectedValues.of(product.plain(MAIN));
         calls.commit(
                 step,
                 MAIN,
                 tree.merging(proposal.branch(), MAIN),
                 seen.orElse(now),
                 service -> service.proposals().land(id, null, CheckedCalls.CHANGES_MAX));
-        Promise.LANDS_AS_SHOWN.check(
-                seen.isPresent() || before.equals(product.plain(MAIN).within(User.PROTECTED)),
-                "nobody approved this change of",
-                User.PROTECTED);
+        Map<Cell, String> changed = before.changesTo(history.protectedValues.of(product.plain(MAIN)));
+        Promise.REVIEW_IS_NOT_PASSED.check(seen.isPresent() || changed.isEmpty(), "nobody has approved", changed);
         open.values().removeIf(each -> each.id() == id);
+    }
+
+    /**
+     * Edits the protected device or one of its layers, and takes the edit through a review if it needs one. There are few values, so that
+     * equal ones hide each other.
+     */
+    void editProtectedHeir(Step step) {
+        Cell cell = step.chance("profile", 20)
+                ? new Cell(User.PROTECTED_DEVICE, "prof")
+                : new Cell(
+                        step.choose(
+                                "node", List.of(User.PROTECTED_DEVICE, User.A.site(), "/profs/edge", User.PROTECTED)),
+                        "dns");
+        String value = cell.field().equals("prof") ? step.value("prof") : step.choose("dns", List.of("", "x", "y"));
+        Write edit = value.isEmpty()
+                ? Write.Edits.of(new Edit.Update(cell.path(), new Patch.Value(FieldPath.parse(cell.field()), null)))
+                : TreeCommands.assignment(cell, value);
+        Intent intent = Intent.exactly(Map.of(cell, value));
+        String command = value.isEmpty() ? "rm " + cell.path() + " --field dns" : "set " + cell + "=" + value;
+        if (step.user() == User.ADMIN && step.chance("override", 10)) {
+            calls.write(
+                    step,
+                    MAIN,
+                    command + " --override",
+                    intent,
+                    (head, options) -> head.write(edit, options.by(Passage.OVERRIDE)));
+            return;
+        }
+        try {
+            calls.write(step, MAIN, command, intent, edit);
+        } catch (RequestException e) {
+            if (e.reason() != RequestException.Reason.PROTECTED) {
+                throw e;
+            }
+            landReviewed(step, edit, intent);
+        }
+    }
+
+    private void landReviewed(Step step, Write edit, Intent intent) {
+        User approver = step.user() == User.ADMIN ? User.A : User.ADMIN;
+        calls.log(step, step.user(), "# is protected, so it is proposed, approved by " + approver + " and landed");
+        WriteOptions options = CheckedCalls.options(false).by(Passage.PROPOSAL).confirming(step.deadline());
+        long id = Objects.requireNonNull(
+                        calls.ask(step.user(), service -> service.head(MAIN).write(edit, options))
+                                .proposal())
+                .id();
+        Outcome shown = review(approver, id);
+        calls.ask(approver, service -> service.proposals().approve(id, Objects.requireNonNull(shown.changeId()), 0));
+        calls.commit(
+                step, MAIN, intent, shown, service -> service.proposals().land(id, null, CheckedCalls.CHANGES_MAX));
     }
 
     /** A refusal changes no field, since the second run omits the step. A proposal that is stuck is given up by chance. */

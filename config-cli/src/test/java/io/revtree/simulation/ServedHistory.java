@@ -49,6 +49,8 @@ final class ServedHistory {
         }
     }
 
+    final ProtectedValues protectedValues;
+
     private final Installation product;
     private final AddressedDevices devices;
     private final List<Change> changes = new ArrayList<>();
@@ -59,12 +61,14 @@ final class ServedHistory {
     ServedHistory(Installation product, AddressedDevices devices) {
         this.product = product;
         this.devices = devices;
+        this.protectedValues = new ProtectedValues(product.policy.protectsDevice());
         this.head = product.plain(Installation.MAIN);
     }
 
     void add(Step step, User author, Outcome outcome, Values after) {
         Change change = new Change(step, author, outcome, head, after, devices.readers());
         change.reseals = step.action() == Action.APPLY && product.reseals(change.commit);
+        protectedValues.checkWrite(change, outcome, waiting());
         changes.add(change);
         head = after;
         devices.noteAddresses(after);
@@ -164,6 +168,7 @@ final class ServedHistory {
         }
         new Intent(Map.of(), (cell, value) -> !takenBack.isEmpty() && wasTakenBack(cell)).check(before, head);
         takenBack.forEach(this::checkGone);
+        protectedValues.checkRollbacks(before, head, takenBack, changes);
         for (Change change : waiting()) {
             // A pipeline confirms its commit on this answer.
             change.hasArrived |= product.as(change.author)

@@ -21,7 +21,11 @@ enum User {
     /** The token that must approve each change of the teams' own profiles. */
     static final String CHECK = "ci";
 
-    static final AccessPolicy POLICY = new AccessPolicy() {
+    /** The device that some scripts protect too. */
+    static final String PROTECTED_DEVICE = "/sites/a/devs/edge";
+
+    /** The rights of all users. */
+    record Policy(boolean protectsDevice) implements AccessPolicy {
         @Override
         public List<Grant> grants(Identity caller) {
             if (caller.name().equals(CHECK)) {
@@ -41,10 +45,11 @@ enum User {
         @Override
         public List<Protection> protections() {
             return List.of(
-                    new Protection("main", List.of(PROTECTED), 1),
+                    new Protection(
+                            "main", protectsDevice ? List.of(PROTECTED, PROTECTED_DEVICE) : List.of(PROTECTED), 1),
                     new Protection("main", List.of(A.profile(), B.profile()), 1, List.of("token:" + CHECK)));
         }
-    };
+    }
 
     static boolean hasPassword(String text) {
         return TEAMS.stream().anyMatch(team -> text.contains(team.marker() + "pw"));
