@@ -94,6 +94,9 @@ public final class ProposalRecords implements Workflow {
 
     /** Returns the id of the change for which an approval was given. */
     public static String changeOf(Approval approval) {
+        if (!approval.getTokenChange().isEmpty()) {
+            return approval.getTokenChange();
+        }
         return approval.getPartialChange().isEmpty() ? approval.getChange() : approval.getPartialChange();
     }
 

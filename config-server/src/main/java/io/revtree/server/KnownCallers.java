@@ -1,12 +1,14 @@
 package io.revtree.server;
 
 import io.revtree.server.login.Caller;
+import io.revtree.service.access.Access;
 import io.revtree.service.access.Identity;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The callers who can log in to a server, by name. An approval counts only while its approver is one of them. Thread-safe. */
@@ -41,6 +43,24 @@ final class KnownCallers {
             }
         }
         return null;
+    }
+
+    /** Returns these callers without the users of the issuers that are removed. */
+    Access.Callers without(Predicate<Identity> isRemoved) {
+        return new Access.Callers() {
+            @Override
+            public @Nullable Identity now(Identity earlier) {
+                return isRemoved.test(earlier) ? null : current(earlier);
+            }
+
+            @Override
+            public boolean hasToken(String name, String series) {
+                return files.stream()
+                        .map(file -> file.named(name))
+                        .anyMatch(
+                                caller -> caller != null && caller.tokenSeries().equals(series));
+            }
+        };
     }
 
     /** Returns the caller of a token; null if no file has it. */

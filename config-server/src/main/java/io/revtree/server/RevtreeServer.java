@@ -604,9 +604,7 @@ public final class RevtreeServer implements AutoCloseable {
             Limits limits = new Limits(jetty, budget, new BodyLimit(bodyBytesMax, bodyBytesPerSecond));
             RootService service = new RootService(root, isStrict);
             AuditLog audit = new AuditLog(isBehindProxy, metrics == null ? event -> {} : metrics.auditCounter());
-            Access access = new Access(
-                            root, policies, earlier -> trusted.hasRemoved(earlier) ? null : known.current(earlier))
-                    .served();
+            Access access = new Access(root, policies, known.without(trusted::hasRemoved)).served();
             Admissions admissions = new Admissions(callers, access, service, audit);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches(new LiveNodes(root, service));

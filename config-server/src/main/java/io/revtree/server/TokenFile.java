@@ -108,7 +108,8 @@ public final class TokenFile {
         if (line == null || line.isExpired(clock.instant())) {
             return null;
         }
-        return new Caller(line.name(), line.role(), false, () -> hasRole(line.hash(), line.role()));
+        return new Caller(
+                line.name(), line.role(), false, () -> hasRole(line.hash(), line.role()), false, null, line.series());
     }
 
     /**

@@ -80,7 +80,9 @@ class TokenExpiryTest {
 
         assertThat(served.remove("b")).isFalse();
         served.add("b", Role.READ);
-        assertThat(Files.readAllLines(file)).hasSize(2);
+        assertThat(Files.readAllLines(file))
+                .filteredOn(line -> !line.startsWith("#revtree:series"))
+                .hasSize(2);
     }
 
     @Test

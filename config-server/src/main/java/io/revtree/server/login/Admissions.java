@@ -30,7 +30,7 @@ public final class Admissions {
         if (!caller.isAnonymous() && !Sessions.isInSession(request)) {
             audit.loginIfNew(request, caller);
         }
-        Permit permit = access.permit(caller.identity(), audit.of(request, caller));
+        Permit permit = access.permit(caller.identity(), caller.tokenSeries(), audit.of(request, caller));
         return new Admission(
                 caller,
                 permit,

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param login returns whether the login that proves this still holds
  * @param isAnonymous whether the server lets everybody in under this name
  * @param ofIssuer the identity that an issuer has proven; null for all other callers
+ * @param tokenSeries the {@linkplain TokenLine#series series} of the caller's token; empty for other logins
  */
 public record Caller(
         String name,
@@ -25,16 +26,17 @@ public record Caller(
         boolean byCookie,
         BooleanSupplier login,
         boolean isAnonymous,
-        @Nullable Identity ofIssuer) {
+        @Nullable Identity ofIssuer,
+        String tokenSeries) {
 
     /** Creates a caller without an issuer. */
     public Caller(String name, Role role, boolean byCookie, BooleanSupplier login, boolean isAnonymous) {
-        this(name, role, byCookie, login, isAnonymous, null);
+        this(name, role, byCookie, login, isAnonymous, null, "");
     }
 
     /** Creates the user of an issuer. */
     public Caller(Identity ofIssuer, BooleanSupplier login) {
-        this(ofIssuer.name(), Role.WRITE, false, login, false, ofIssuer);
+        this(ofIssuer.name(), Role.WRITE, false, login, false, ofIssuer, "");
     }
 
     /** Creates a caller who has proven the name. */
@@ -49,7 +51,8 @@ public record Caller(
 
     /** Returns this caller in a session, whose login also ends with that session. */
     Caller inSession(BooleanSupplier lasts) {
-        return new Caller(name, role, true, () -> lasts.getAsBoolean() && isLoggedIn(), isAnonymous, ofIssuer);
+        return new Caller(
+                name, role, true, () -> lasts.getAsBoolean() && isLoggedIn(), isAnonymous, ofIssuer, tokenSeries);
     }
 
     /** Returns this caller as rights know it. */

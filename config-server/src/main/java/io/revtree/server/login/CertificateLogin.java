@@ -35,7 +35,9 @@ public record CertificateLogin(Login tokens, Function<String, @Nullable Caller> 
         // A browser sends the certificate with requests of other pages too, as it does with cookies.
         boolean isBrowser = request.getHeaders().contains("Sec-Fetch-Site")
                 || request.getHeaders().contains("Origin");
-        return known == null ? null : new Caller(known.name(), known.role(), isBrowser, known.login());
+        return known == null
+                ? null
+                : new Caller(known.name(), known.role(), isBrowser, known.login(), false, null, known.tokenSeries());
     }
 
     /** Returns the common name; null if there is none, or several. */

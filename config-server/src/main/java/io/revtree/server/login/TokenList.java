@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,10 +22,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The {@linkplain TokenLine lines} of a token file, as the command line edits them. Each call reads the whole file. Thread-safe. */
+/**
+ * The {@linkplain TokenLine lines} of a token file, as the command line edits them. Each call reads the whole file. Thread-safe.
+ *
+ * <p>A token continues the series of those that stay valid beside it. A line {@code #revtree:series SERIES HASH} records that for the time
+ * after their lines are gone. Earlier releases keep it as a comment.
+ */
 public final class TokenList {
 
     private static final String PREFIX = "revtree_";
+    private static final String SERIES = "#revtree:series ";
     private static final int TOKEN_BYTES = 32;
 
     private final PrivateFile file;
@@ -56,13 +63,18 @@ public final class TokenList {
         String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
         file.change(lines -> {
             Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-            TokenLine added =
-                    new TokenLine(name, role, hash(token), lifetime == null ? null : now.plus(lifetime), null);
             Map<Integer, TokenLine> tokens = parse(lines);
+            String series = tokens.values().stream()
+                    .filter(each -> each.name().equals(name) && !keepOld.isZero() && !each.isExpired(now))
+                    .map(TokenLine::series)
+                    .findFirst()
+                    .orElse(TokenLine.seriesFrom(hash(token)));
+            TokenLine added =
+                    new TokenLine(name, role, hash(token), lifetime == null ? null : now.plus(lifetime), null, series);
             tokens.replaceAll(
                     (index, each) -> each.name().equals(name) ? each.succeededBy(added, now.plus(keepOld)) : each);
             List<String> next = format(lines, tokens, now);
-            next.add(added.format());
+            append(added, next);
             return next;
         });
         return token;
@@ -99,7 +111,23 @@ public final class TokenList {
         tokens.values().removeIf(each -> each.expiry() != null && !each.isOld() && permanent.contains(each.name()));
         Set<String> hashes = tokens.values().stream().map(TokenLine::hash).collect(Collectors.toSet());
         tokens.values().removeIf(each -> each.isOld() && !hashes.contains(each.successor()));
+        findSeries(lines, tokens);
         return tokens;
+    }
+
+    /** A rotation by an earlier release writes no line for the series, so the oldest of its old tokens gives it. */
+    private static void findSeries(List<String> lines, Map<Integer, TokenLine> tokens) {
+        Map<String, String> byHash = new HashMap<>();
+        lines.stream()
+                .filter(line -> line.startsWith(SERIES))
+                .map(line -> line.split(" ", -1))
+                .filter(parts -> parts.length == 3)
+                .forEach(parts -> byHash.put(parts[2], parts[1]));
+        tokens.values().stream()
+                .filter(TokenLine::isOld)
+                .forEach(old -> byHash.putIfAbsent(old.successor(), byHash.getOrDefault(old.hash(), old.series())));
+        tokens.replaceAll((index, each) ->
+                each.inSeries(byHash.getOrDefault(each.isOld() ? each.successor() : each.hash(), each.series())));
     }
 
     /** Returns the comments of some lines with the tokens in their places, except the expired old tokens of rotations. */
@@ -108,12 +136,19 @@ public final class TokenList {
         for (int i = 0; i < lines.size(); i++) {
             TokenLine token = tokens.get(i);
             if (token != null && !(token.isOld() && token.isExpired(now))) {
-                next.add(token.format());
-            } else if (TokenLine.parse(lines.get(i)) == null) {
+                append(token, next);
+            } else if (TokenLine.parse(lines.get(i)) == null && !lines.get(i).startsWith(SERIES)) {
                 next.add(lines.get(i));
             }
         }
         return next;
+    }
+
+    private static void append(TokenLine token, List<String> lines) {
+        lines.add(token.format());
+        if (!token.isOld() && !token.series().equals(TokenLine.seriesFrom(token.hash()))) {
+            lines.add(SERIES + token.series() + " " + token.hash());
+        }
     }
 
     /** Returns the hash that the file has for a token. */

@@ -28,6 +28,11 @@ public final class Access {
         /** Returns an earlier caller with the role that it has now; null if its login has been removed. */
         @Nullable
         Identity now(Identity earlier);
+
+        /** Returns whether a name has a valid token of a series. Without a token file to ask, every token stays valid. */
+        default boolean hasToken(String name, String series) {
+            return true;
+        }
     }
 
     /**
@@ -62,7 +67,12 @@ public final class Access {
 
     /** Returns what a caller may do now. The call is cheap enough for each request. */
     public Permit permit(Identity caller, Audit audit) {
-        return new Permit(this, policy(), caller, audit);
+        return permit(caller, "", audit);
+    }
+
+    /** Does the same for a caller whom a token of a series has proven; the series is empty for other logins. */
+    public Permit permit(Identity caller, String tokenSeries, Audit audit) {
+        return new Permit(this, policy(), caller, tokenSeries, audit);
     }
 
     /**
@@ -116,5 +126,9 @@ public final class Access {
     @Nullable
     Identity current(Identity earlier) {
         return current.now(earlier);
+    }
+
+    boolean hasToken(String name, String series) {
+        return current.hasToken(name, series);
     }
 }

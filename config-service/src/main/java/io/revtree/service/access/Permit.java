@@ -22,6 +22,7 @@ public final class Permit {
     private final Access access;
     private final @Nullable BoundPolicy policy;
     private final Identity caller;
+    private final String tokenSeries;
     private final Audit audit;
 
     /** Null if the role alone decides. */
@@ -41,10 +42,11 @@ public final class Permit {
     /** Nodes, and callers whom rules let approve them. */
     public record Approving(Region region, List<Who> callers) {}
 
-    Permit(Access access, @Nullable BoundPolicy policy, Identity caller, Audit audit) {
+    Permit(Access access, @Nullable BoundPolicy policy, Identity caller, String tokenSeries, Audit audit) {
         this.access = access;
         this.policy = policy;
         this.caller = caller;
+        this.tokenSeries = tokenSeries;
         this.audit = audit;
         BoundPolicy.Granted granted = policy == null || isAdmin() ? null : policy.granted(caller);
         this.rights = granted == null ? null : granted.rights();
@@ -55,19 +57,29 @@ public final class Permit {
         return caller;
     }
 
+    /** Returns the series of the token that has proven the caller; empty for other logins. */
+    public String tokenSeries() {
+        return tokenSeries;
+    }
+
+    /** Returns whether the caller has a valid token of a series now. */
+    public boolean hasTokenOf(String series) {
+        return access.hasToken(caller.name(), series);
+    }
+
     public Audit audit() {
         return audit;
     }
 
     /** Returns the permit of the same caller under the policy that is in force now. */
     public Permit now() {
-        return policy == null ? this : access.permit(caller, audit);
+        return policy == null ? this : access.permit(caller, tokenSeries, audit);
     }
 
     /** Returns the permit that an earlier caller, such as an approver, has now; null if its login has been removed. */
     public @Nullable Permit of(Identity earlier) {
         Identity current = access.current(earlier);
-        return current == null ? null : new Permit(access, policy, current, Audit.NONE);
+        return current == null ? null : new Permit(access, policy, current, "", Audit.NONE);
     }
 
     public boolean isAdmin() {

@@ -38,7 +38,7 @@ record RequiredApprovers(Access access, BoundPolicy policy) {
         } else if (approver.ceiling() == Identity.Ceiling.READ) {
             return "that token has the role read; give it the role write";
         }
-        Permit rights = new Permit(access, policy, approver, Audit.NONE);
+        Permit rights = new Permit(access, policy, approver, "", Audit.NONE);
         ConfigSnapshot head = access.root().head();
         return rights.readable().includes(head, region) && rights.approvable().includes(head, region)
                 ? null

@@ -135,7 +135,13 @@ final class Approvers {
             return "the values with which " + approval.getApprover() + " has checked it have changed; repeat the check";
         }
         Permit approver = permitOf(approval);
-        return approver == null ? "the login of " + approval.getApprover() + " was removed" : whyNot(approver);
+        String series = approval.getLogin().getTokenSeries();
+        if (approver == null) {
+            return "the login of " + approval.getApprover() + " was removed";
+        } else if (!series.isEmpty() && !approver.hasTokenOf(series)) {
+            return "the token with which " + approval.getApprover() + " has approved was revoked";
+        }
+        return whyNot(approver);
     }
 
     private boolean hasSameInputs(Approval approval) {
@@ -216,22 +222,27 @@ final class Approvers {
                 && approver.required().contains(new Who.Token(approver.caller().name()));
     }
 
-    /** Returns the record of the caller's approval. Release 0.4 finds a partial one void, and one with reads. */
+    /** Returns the record of the caller's approval. Earlier releases find it void if they would miss a reason for which it does not count. */
     Approval approval(ChangeId approved, List<String> reads) {
         Identity approver = caller.caller();
-        boolean isWhole = reads.isEmpty() && judged().stream().allMatch(place -> counts(caller, place));
         Login.Builder login = Login.newBuilder()
                 .setRole(approver.ceiling().name())
                 .setIssuer(Objects.requireNonNullElse(approver.issuer(), ""))
                 .setSubject(subject(approver))
+                .setTokenSeries(caller.tokenSeries())
                 .addAllGroups(new TreeSet<>(approver.groups()));
         approver.claims()
                 .forEach((name, values) -> login.putClaims(
                         name, Login.Values.newBuilder().addAllValues(values).build()));
-        return Approval.newBuilder()
-                .setApprover(approver.name())
-                .setChange(isWhole ? approved.toString() : NO_CHANGE)
-                .setPartialChange(isWhole ? "" : approved.toString())
+        Approval.Builder approval = Approval.newBuilder().setChange(NO_CHANGE);
+        if (!caller.tokenSeries().isEmpty()) {
+            approval.setTokenChange(approved.toString());
+        } else if (reads.isEmpty() && judged().stream().allMatch(place -> counts(caller, place))) {
+            approval.setChange(approved.toString());
+        } else {
+            approval.setPartialChange(approved.toString());
+        }
+        return approval.setApprover(approver.name())
                 .setInputs(isCheck(caller) || !reads.isEmpty() ? Bridge.CORE.inputsDigest(change, reads) : "")
                 .addAllReads(reads)
                 .setLogin(login)
