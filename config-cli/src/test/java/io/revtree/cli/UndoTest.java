@@ -41,7 +41,7 @@ class UndoTest {
         undo("/devices/olt-1");
         revtree.run("diff", "main~1", "main").prints("~ /devices/olt-1 vlan: 8 -> 7");
         assertThat(revtree.run("get", "/").out()).contains("\"name\": \"big\"");
-        assertThat(revtree.run("log", "-n", "1").lines().get(0)).matches(".*\tundo [0-9a-f]{12}: two places");
+        assertThat(revtree.run("log", "-n", "1").lines().get(0)).matches(".*\tundo [0-9a-f]{12}");
     }
 
     @Test

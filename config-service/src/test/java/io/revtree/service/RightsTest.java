@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
+import io.revtree.FieldPath;
 import io.revtree.MergeConflictException;
 import io.revtree.Region;
 import io.revtree.Retention;
@@ -40,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -174,6 +176,36 @@ class RightsTest {
             own.at(null).checkRules(listed::add);
             assertThat(listed).isEmpty();
         }
+    }
+
+    @Test
+    void aPartOfACommitDoesNotQuoteItsMessageForThoseWhoReadOnlyThatPart() {
+        ConfigBranch secretly = root.with(CommitOptions.standard().message("secret plan"));
+        TreeService admin = new RootService(root, false)
+                .as(new Access(root, () -> caller -> List.of(), caller -> caller)
+                        .permit(new Identity("admin", Identity.Ceiling.ADMIN), Audit.NONE));
+        Function<Write, String> message = write -> {
+            admin.head(null).write(write, COMMIT);
+            return team.head(null).commit().message();
+        };
+
+        setVlans(secretly, 7, OWN, OTHER);
+        assertThat(message.apply(new Write.Undo(OWN))).startsWith("undo ").doesNotContain("secret");
+        setVlans(secretly, 8, OWN, OTHER);
+        assertThat(message.apply(new Write.Undo(OWN, FieldPath.parse("vlan"))))
+                .startsWith("undo vlan of ")
+                .doesNotContain("secret");
+        setVlans(secretly, 9, OWN, OTHER);
+        admin.head(null).write(new Write.Undo(OTHER), COMMIT);
+        assertThat(message.apply(new Write.Undo("/"))).startsWith("undo ").doesNotContain("secret");
+        setVlans(root.branch("side", "main").with(CommitOptions.standard().message("secret plan")), 10, OWN, OTHER);
+        setVlans(root, 10, OTHER);
+        assertThat(message.apply(new Write.CherryPick("side"))).isEqualTo("cherry-pick side");
+
+        setVlans(root.with(CommitOptions.standard().message("open plan")), 11, OWN);
+        assertThat(message.apply(new Write.Undo(OWN))).contains(": open plan");
+        assertThat(message.apply(new Write.CherryPick("main~1"))).isEqualTo("open plan");
+        assertThat(message.apply(new Write.Undo(OWN, FieldPath.parse("vlan")))).contains(": open plan");
     }
 
     @Test

@@ -102,7 +102,10 @@ final class FieldUndoing implements UndoEdits {
         requireSameNode(change.commit);
         MaskedValues update = undone(place, change.before);
         transaction.update(path, update.message(), update.mask());
-        transaction.message((message == null ? "undo " + field + " of " + Undoing.named(change.commit) : message)
+        transaction.message((message == null
+                        ? "undo " + field + " of "
+                                + Undoing.named(root, change.commit, head.canonicalPath(path)::equals)
+                        : message)
                 + "\n\nUndoes " + change.commit.id() + " in " + place.path() + " of " + head.canonicalPath(path));
         undone = change.commit;
     }

@@ -50,6 +50,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -57,6 +58,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -268,8 +270,14 @@ final class RootHead extends SnapshotState implements TreeHead {
             return end(choices.merging(decide -> target.prepareRevert(revert.revision(), decide)), options);
         }
         if (write instanceof Write.CherryPick pick) {
-            ConfigBranch picking = options.message() == null ? withReadableMessage(target, pick.revision()) : target;
-            return end(choices.merging(decide -> picking.prepareCherryPick(pick.revision(), decide)), options);
+            Function<ConfigBranch, PreparedCommit> prepare =
+                    picking -> choices.merging(decide -> picking.prepareCherryPick(pick.revision(), decide));
+            return end(
+                    prepare.apply(
+                            options.message() == null && filter.permit().hasPolicy()
+                                    ? withReadableMessage(target, pick.revision(), prepare.apply(target))
+                                    : target),
+                    options);
         }
         Write.Undo undo = (Write.Undo) write;
         FieldPath field = undo.field();
@@ -280,13 +288,17 @@ final class RootHead extends SnapshotState implements TreeHead {
                 .undoing(undoing.undone());
     }
 
-    /** Keeps a cherry-pick from copying a message that its author may not read. */
-    private ConfigBranch withReadableMessage(ConfigBranch target, String revision) {
-        if (!filter.hides()) {
-            return target;
-        }
-        String message = filter.state(root.at(revision)).commit().message();
-        return target.with(CommitOptions.standard().message(message.isEmpty() ? "cherry-pick " + revision : message));
+    /** Keeps a cherry-pick from copying a message that its author may not read, or those who read only the part that it brings. */
+    private ConfigBranch withReadableMessage(ConfigBranch target, String revision, PreparedCommit pick) {
+        Commit source = filter.state(root.at(revision)).commit();
+        String id = source.id().toString();
+        Set<String> brought =
+                pick.preview().changes().stream().map(ConfigChange::path).collect(Collectors.toSet());
+        boolean copies = !source.message().isEmpty()
+                && root.diff(id + "~1", id).changes().stream()
+                        .map(ConfigChange::path)
+                        .allMatch(brought::contains);
+        return target.with(CommitOptions.standard().message(copies ? source.message() : "cherry-pick " + revision));
     }
 
     private static CommitOptions commitOptions(WriteOptions options) {

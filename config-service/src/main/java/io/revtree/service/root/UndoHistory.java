@@ -25,6 +25,8 @@ final class UndoHistory {
     /** The places below this one at which older commits are undone, by the ids of these commits. */
     private final Map<String, List<ConfigPath>> undoneBelow = new HashMap<>();
 
+    private boolean isUndoneBelow;
+
     /** Creates the history of a place from the commits that changed it, newest first. */
     UndoHistory(ConfigPath place, Iterator<Commit> log) {
         this.place = place;
@@ -42,7 +44,7 @@ final class UndoHistory {
         String skippedTo = null;
         while (log.hasNext()) {
             Commit commit = log.next();
-            undoneBelow.remove(commit.id().toString());
+            isUndoneBelow = undoneBelow.remove(commit.id().toString()) != null;
             if (commit.id().toString().equals(skippedTo)) {
                 skippedTo = null;
                 continue;
@@ -64,6 +66,11 @@ final class UndoHistory {
                     + " pruned or is on another branch; restore returns to any state");
         }
         return null;
+    }
+
+    /** Returns whether earlier undos leave a part of the commit from {@link #next} out of its undo. */
+    boolean leavesOutAPart() {
+        return isUndoneBelow || !undoneBelow.isEmpty();
     }
 
     /**

@@ -10,6 +10,7 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.request.RequestException;
 import io.revtree.service.request.RequestException.Reason;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +71,8 @@ final class Undoing implements UndoEdits {
                         .forEach(below -> transaction.restore(
                                 below.toString(), head.commit().id().toString()));
                 if (!transaction.revision("/", -1).equals(head.revision("/", -1))) {
-                    transaction.message((message == null ? "undo " + named(next) : message) + "\n\n"
+                    Predicate<ConfigPath> isUndone = changed -> changed.startsWith(place) && !history.leavesOutAPart();
+                    transaction.message((message == null ? "undo " + named(root, next, isUndone) : message) + "\n\n"
                             + UndoHistory.mark(next, place));
                     undone = next;
                     return;
@@ -110,9 +112,16 @@ final class Undoing implements UndoEdits {
         return new RequestException(Reason.NOTHING_TO_UNDO, problem);
     }
 
-    static String named(Commit commit) {
+    /**
+     * Returns the id of a commit, with its subject if all its changes are undone. A message is for those who may read the whole commit,
+     * and the undo of a part has more readers.
+     */
+    static String named(ConfigRoot root, Commit commit, Predicate<ConfigPath> isUndone) {
         String what = commit.message().lines().findFirst().orElse("");
-        return shortId(commit) + (what.isEmpty() ? "" : ": " + what);
+        boolean quotes = !what.isEmpty()
+                && root.diff(commit.parents().get(0).toString(), commit.id().toString()).changes().stream()
+                        .allMatch(change -> isUndone.test(ConfigPath.parse(change.path())));
+        return shortId(commit) + (quotes ? ": " + what : "");
     }
 
     static String shortId(Commit commit) {
