@@ -11,9 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.service.access.Grant;
+import io.revtree.service.request.Passage;
 import io.revtree.service.request.RefCondition;
 import io.revtree.service.request.RefKind;
 import io.revtree.service.request.RequestException.Reason;
+import io.revtree.service.request.Write;
+import io.revtree.service.request.WriteOptions;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rights on the branch that was made for a proposal. */
+/** The rights on the branch of a proposal. */
 class ProposalBranchTest {
 
     private static final String BRANCH = "proposals/1";
@@ -73,6 +76,68 @@ class ProposalBranchTest {
         assertThat(List.of(amend("anna", PROTECTED), amend("dora", PROTECTED), amend("emil", FREE)))
                 .extracting(Outcome::kind)
                 .containsOnly(Outcome.Kind.COMMITTED);
+    }
+
+    private long proposeWork() {
+        network.grants.put("anna", List.of(Grant.writing("/**")));
+        network.grants.put("dora", List.of(Grant.writing(FREE + "/**"), approving(FREE)));
+        return network.propose(PROTECTED);
+    }
+
+    private void delete(String caller, String branch) {
+        network.service(caller).deleteRef(RefKind.BRANCH, branch, RefCondition.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"anna", "bob", "admin"})
+    void onlyThoseWhoMayRejectAProposalDeleteTheBranchThatWasProposed(String caller) {
+        long id = proposeWork();
+        network.service("dora").head("work").write(set(FREE, "vlan=5"), COMMIT);
+        network.as("dora").propose("work", null, "mine now", null);
+        long own = id + 1;
+
+        assertRefused(Reason.FORBIDDEN, "proposal " + id, () -> delete("dora", "work"));
+
+        network.as("dora").reject(own, null);
+        delete(caller, "work");
+        assertThat(root.findBranch("work")).isNull();
+    }
+
+    @Test
+    void aWriterOfAllOfItMayNotDeleteItUntilTheProposalHasEnded() {
+        long id = proposeWork();
+        network.grants.put("dora", List.of(Grant.writing("/**")));
+
+        assertRefused(Reason.FORBIDDEN, "proposal 1", () -> delete("dora", BRANCH));
+        assertRefused(Reason.FORBIDDEN, "proposal " + id, () -> delete("dora", "work"));
+
+        network.as("anna").reject(id, null);
+        delete("dora", "work");
+    }
+
+    @Test
+    void aCommitBySomebodyElseGetsAWarning() {
+        long id = proposeWork();
+        Write edit = set(FREE, "vlan=5");
+
+        for (WriteOptions options : List.of(ReviewedNetwork.DRY_RUN.by(Passage.DIRECT), COMMIT)) {
+            assertThat(network.service("dora").head("work").write(edit, options).warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("proposal " + id, "approvals");
+        }
+        assertThat(network.service("dora").head("work").write(edit, COMMIT).warnings())
+                .as("of a write that changes nothing")
+                .isEmpty();
+        assertThat(network.service("anna")
+                        .head("work")
+                        .write(set(FREE, "vlan=6"), COMMIT)
+                        .warnings())
+                .isEmpty();
+        assertThat(amend("bob", PROTECTED).warnings())
+                .singleElement()
+                .asString()
+                .contains("proposal 1");
     }
 
     @Test

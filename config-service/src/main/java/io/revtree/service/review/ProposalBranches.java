@@ -1,18 +1,22 @@
 package io.revtree.service.review;
 
 import io.revtree.CommitGuard;
+import io.revtree.CommitOptions;
+import io.revtree.ConfigException;
 import io.revtree.ConfigRoot;
 import io.revtree.Region;
 import io.revtree.proposal.ProposalProtos.Entry;
 import io.revtree.service.access.Permit;
+import io.revtree.service.filter.ReadFilter;
 import io.revtree.service.request.RequestException;
+import java.util.List;
 
-/** The right to the branches that were made for proposals. A commit or a deletion there voids the approvals. */
+/** The rules for the branches of open proposals. A commit or a deletion there voids the approvals. */
 public final class ProposalBranches {
 
     private ProposalBranches() {}
 
-    /** Refuses to change, delete or bring back such a branch, unless the caller may reject its proposal or write all of its change. */
+    /** Refuses to change or bring back a branch that was made for a proposal, unless the caller may reject its proposal or write all of its change. */
     public static void check(ConfigRoot root, Permit permit, String branch) {
         Entry entry = permit.isByRules() ? root.proposalRecords().ownerOf(branch) : null;
         if (entry != null && !Approvers.isProposer(permit.caller(), entry) && !hasPartIn(root, permit, entry)) {
@@ -20,6 +24,44 @@ public final class ProposalBranches {
                     permit.caller().name() + " may not change branch '" + branch
                             + "', which belongs to the proposal of somebody else; check the number, or propose a change of your own");
         }
+    }
+
+    /** Refuses to delete a branch, unless the caller may reject each of its open proposals. */
+    public static void checkDeletion(ConfigRoot root, CommitOptions options, Permit permit, String branch) {
+        for (ProposalView view : ofOthers(root, permit, branch)) {
+            if (!new TrialMerge(root, options, new ReadFilter(root, permit), view).mayReject()) {
+                throw RequestException.forbidden(permit.caller().name() + " may not delete branch '" + branch
+                        + "' while proposal " + view.entry().getId()
+                        + " of it is open; ask its proposer, an approver or an admin");
+            }
+        }
+    }
+
+    /** Returns the warnings of a commit to a branch that others have proposed. The served branch is everybody's, and has none. */
+    public static List<String> warnings(ConfigRoot root, Permit permit, String branch) {
+        try {
+            return branch.equals(root.name())
+                    ? List.of()
+                    : ofOthers(root, ProposalOpener.named(root, permit), branch).stream()
+                            .map(
+                                    view -> "branch '" + branch + "' is under review in proposal "
+                                            + view.entry().getId()
+                                            + " of somebody else, and a further change voids its approvals; use a branch of your own for other work")
+                            .toList();
+        } catch (ConfigException e) {
+            return List.of(); // damaged proposals stop no commit
+        }
+    }
+
+    /** Returns the open proposals of a branch that the caller has not made. */
+    private static List<ProposalView> ofOthers(ConfigRoot root, Permit permit, String branch) {
+        return root.proposalRecords().list().stream()
+                .filter(entry -> entry.getState() == Entry.State.OPEN
+                        && entry.getBranch().equals(branch)
+                        && !Approvers.isProposer(permit.caller(), entry))
+                .map(entry -> ProposalView.of(root, permit, entry))
+                .filter(view -> view.diff().head() != null)
+                .toList();
     }
 
     private static boolean hasPartIn(ConfigRoot root, Permit permit, Entry entry) {

@@ -352,6 +352,12 @@ final class RootHead extends SnapshotState implements TreeHead {
     }
 
     private Outcome end(PreparedCommit commit, WriteOptions options) {
+        List<String> warnings = ProposalBranches.warnings(root, filter.permit(), branch());
+        Outcome outcome = previewOrSubmit(commit, options);
+        return outcome.commit() == null && outcome.changes().isEmpty() ? outcome : outcome.warning(warnings);
+    }
+
+    private Outcome previewOrSubmit(PreparedCommit commit, WriteOptions options) {
         if (options.isDryRun()) {
             return Outcome.previewed(results.preview(commit.preview()), options.changesMax());
         }

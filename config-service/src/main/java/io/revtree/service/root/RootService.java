@@ -98,12 +98,17 @@ public final class RootService implements TreeService {
             return caller.writesAnywhere();
         }
         try {
-            new RefRights(root, caller).checkBranch(name);
-            ProposalBranches.check(root, caller, name);
+            checkDeletion(caller, name);
             return true;
         } catch (RequestException e) {
             return false;
         }
+    }
+
+    private void checkDeletion(Permit caller, String branch) {
+        new RefRights(root, caller).checkBranch(branch);
+        ProposalBranches.check(root, caller, branch);
+        ProposalBranches.checkDeletion(root, options.author(caller.caller().name()), caller, branch);
     }
 
     /** Returns whether a caller may confirm a waiting commit, or take it back. */
@@ -286,8 +291,7 @@ public final class RootService implements TreeService {
         if (permit.isByRules() && kind == RefKind.TAG) {
             permit.requireAdmin("delete a tag");
         } else if (permit.isByRules()) {
-            new RefRights(root, permit).checkBranch(name);
-            ProposalBranches.check(root, permit, name);
+            checkDeletion(permit, name);
         }
         new RootRefs(root, kind).delete(name, condition);
     }
