@@ -168,7 +168,7 @@ class TeamReviewTest {
         String text = "-\tä \rapproved by ci\n\u001b[2J\u009b\u202ex";
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
             as("north").runWith(text.getBytes(charset), "comment", "1", "-").isNote("proposal 1 has your comment");
-            assertThat(review()).contains("  | -\tä \n  | approved by ci\n  |  [2J  x\n\nnot approved");
+            assertThat(review()).contains("  | -\tä \n  | approved by ci\n  |  [2J \\u202ex\n\nnot approved");
         }
         as("north")
                 .runWith(text.getBytes(StandardCharsets.ISO_8859_1), "comment", "1", "-")

@@ -54,6 +54,26 @@ class PageCommentsIT {
     }
 
     @Test
+    void noControlOfDirectionReordersText() throws IOException {
+        String text = "a\u202eb\u2067c\u200fd";
+        String shown = "a\\u202eb\\u2067c\\u200fd";
+        branch.with(CommitOptions.standard().message(text)).setField("/devices/olt-01", "firmware_version", text);
+        service.as("Cleo").proposals().comment(1, text, null);
+        try (Browser ben = network.logIn("Ben", Role.WRITE, "/proposals/1")) {
+            ben.find(".comments li", shown);
+            assertThat(ben.find("main", shown).getText()).doesNotContainPattern("[\u202e\u2067\u200f]");
+
+            service.as("Cleo").proposals().comment(1, "later " + text, null);
+            ben.find(FIELD).sendKeys("typed " + text);
+            ben.find(".comments button", "Comment").click();
+            ben.find(".comments li", "typed " + shown);
+            ben.find(".comments li", "later " + shown);
+        }
+        assertThat(service.as("Cleo").proposals().review(1, 0).comments())
+                .anyMatch(comment -> comment.text().equals("typed " + text));
+    }
+
+    @Test
     void aTeamApprovesItsPartAndADiffStaysText() throws IOException {
         service.as("Cleo").proposals().comment(1, "Please move olt-02 too.", null);
         branch.setField("/devices/olt-02", "vlan", 300);

@@ -48,7 +48,8 @@ public abstract class Subcommand implements Callable<Integer> {
     }
 
     private void print(OutputStream stream) {
-        Output out = new Output(stream, program.style());
+        Output exact = new Output(stream, program.style());
+        Output out = terminal().interactive() ? exact.forPeople() : exact;
         try {
             SecretProgress.run(new ProgressPrinter<String>(terminal(), line -> line), () -> run(out));
             out.flush();

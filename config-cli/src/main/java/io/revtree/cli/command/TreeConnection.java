@@ -52,7 +52,7 @@ public final class TreeConnection implements AutoCloseable {
 
     /** Returns a printer of changes by leaf, or else with each list, map, Struct and Any whole. */
     public ChangeLines changeLines(Output out, boolean isWhole) {
-        return new ChangeLines(service.codec(), isWhole ? null : service::leaves, out.style(), out::line);
+        return new ChangeLines(service.codec(), isWhole ? null : service::leaves, out.style(), out.forPeople()::line);
     }
 
     @Override

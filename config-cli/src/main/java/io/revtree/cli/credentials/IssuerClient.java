@@ -72,7 +72,7 @@ public record IssuerClient(
 
     /** Returns a text from an issuer, short and without characters that a terminal would obey. */
     public static String quote(String text) {
-        String plain = Text.plain(text).replaceAll("\\p{Cf}", "");
+        String plain = Text.cell(text).replaceAll("\\p{Cf}", "");
         return plain.length() > QUOTE_CHARS_MAX ? plain.substring(0, QUOTE_CHARS_MAX) + "..." : plain;
     }
 

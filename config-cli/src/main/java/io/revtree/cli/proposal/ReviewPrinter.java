@@ -35,9 +35,12 @@ record ReviewPrinter(TreeConnection tree, Output out) {
 
     private static final int CHANGE_DIGITS = 12;
 
-    /** The characters that move a terminal's cursor or reorder its text. A tab stays, since a comment may be a diff. */
-    private static final Pattern CONTROLS =
-            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069&&[^\t]]");
+    /** The characters that move a terminal's cursor. A tab stays, since a comment may be a diff. */
+    private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\t]]");
+
+    ReviewPrinter {
+        out = out.forPeople();
+    }
 
     void print(Review review) {
         printHeading(review);

@@ -184,8 +184,8 @@ public final class FindCommand extends RevealingCommand {
         do {
             TextMatches part = state.search(new TextSearch(text, path, after), MATCHES_AT_ONCE);
             part.items()
-                    .forEach(match -> out.line(
-                            match.path() + "\t" + Text.plain(match.field()) + "\t" + Text.plain(match.value())));
+                    .forEach(match ->
+                            out.line(match.path() + "\t" + Text.cell(match.field()) + "\t" + Text.cell(match.value())));
             after = part.after();
         } while (after != null);
     }

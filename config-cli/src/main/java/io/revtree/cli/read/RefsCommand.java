@@ -32,7 +32,7 @@ public final class RefsCommand extends ReadCommand {
     void read(TreeConnection tree, TreeState state, Output out) {
         checkExists(state, path);
         Consumer<Reference> print = reference ->
-                out.line(reference.path() + "\t" + Text.plain(reference.field()) + "\t" + reference.target());
+                out.line(reference.path() + "\t" + Text.cell(reference.field()) + "\t" + reference.target());
         if (!state.schema().hasRules()) {
             note("this tree has no rules, so no field is a reference; schema --refers-to declares one");
         } else if (isOutgoing) {

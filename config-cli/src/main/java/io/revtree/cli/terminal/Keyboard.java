@@ -1,5 +1,6 @@
 package io.revtree.cli.terminal;
 
+import io.revtree.service.text.Text;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class Keyboard implements AutoCloseable {
 
     private void write(String text) {
         try {
-            out.write(text.getBytes(StandardCharsets.UTF_8));
+            out.write(Text.inStoredOrder(text).getBytes(StandardCharsets.UTF_8));
             out.flush();
         } catch (IOException e) {
             // The terminal has hung up.

@@ -1,5 +1,6 @@
 package io.revtree.cli.terminal;
 
+import io.revtree.service.text.Text;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,24 +20,31 @@ public final class Output {
     private final Writer writer;
     private final Style style;
     private final Consumer<String> watcher;
+    private final boolean isForPeople;
 
     public Output(OutputStream stream) {
         this(stream, Style.PLAIN);
     }
 
     public Output(OutputStream stream, Style style) {
-        this(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8)), style, text -> {});
+        this(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8)), style, text -> {}, false);
     }
 
-    private Output(Writer writer, Style style, Consumer<String> watcher) {
+    private Output(Writer writer, Style style, Consumer<String> watcher, boolean isForPeople) {
         this.writer = writer;
         this.style = style;
         this.watcher = watcher;
+        this.isForPeople = isForPeople;
     }
 
     /** Returns the same output with a listener for all texts. */
     public Output watchedBy(Consumer<String> listener) {
-        return new Output(writer, style, listener);
+        return new Output(writer, style, listener, isForPeople);
+    }
+
+    /** Returns the same output for lines that people read, in which no text of a user may reorder the rest. */
+    public Output forPeople() {
+        return new Output(writer, style, watcher, true);
     }
 
     /** Returns how the lines are to look. */
@@ -47,7 +55,7 @@ public final class Output {
     public void line(String line) {
         watcher.accept(line);
         try {
-            writer.write(CONTROL.matcher(line)
+            writer.write(CONTROL.matcher(isForPeople ? Text.inStoredOrder(line) : line)
                     .replaceAll(control ->
                             "\\\\u%04x".formatted((int) control.group().charAt(0))));
             writer.write('\n');

@@ -15,7 +15,7 @@ public final class ProgressPrinter<P> implements Consumer<P> {
 
     public ProgressPrinter(Terminal terminal, Function<P, String> text) {
         this.text = text;
-        this.err = new Output(terminal.err());
+        this.err = new Output(terminal.err()).forPeople();
         this.everyNanos = terminal.progressInterval().toNanos();
     }
 
@@ -40,7 +40,7 @@ public final class ProgressPrinter<P> implements Consumer<P> {
                 done -> new ProgressPrinter<Integer>(terminal, count -> Text.count(count, one, many) + " " + done)
                         ::accept,
                 errors -> {
-                    Output err = new Output(terminal.err());
+                    Output err = new Output(terminal.err()).forPeople();
                     errors.forEach(error -> err.line(Text.plain(error)));
                     err.flush();
                 });

@@ -51,7 +51,7 @@ public record Terminal(
 
     /** Prints one line on stderr. */
     public void errorLine(String line) {
-        Output lines = new Output(err);
+        Output lines = new Output(err).forPeople();
         lines.line(line);
         lines.flush();
     }

@@ -5,6 +5,7 @@ import {live} from './client/live.js';
 import * as places from './client/places.js';
 import {forgetRights} from './client/rights.js';
 import {forgetStates} from './client/states.js';
+import {keepTextInOrder} from './widgets/direction.js';
 import {element, elements, entered, refocus, submitted} from './widgets/dom.js';
 import {toasts} from './widgets/toast.js';
 import {mayLeave} from './widgets/unsaved.js';
@@ -438,5 +439,6 @@ document.addEventListener('click', (event) => {
 
 // The icon's URL is relative, and a browser resolves it again for each address.
 element('link[rel=icon]')?.setAttribute('href', places.ICON);
+keepTextInOrder();
 listenToKeys(page);
 show();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.store.StoreUrl;
 import java.net.URI;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,12 @@ class NotificationTest {
         event.with("title", "` @channel <!here> [docs](https://example.org)");
         assertThat(chatText())
                 .isEqualTo("`Commit: ' @\u200bchannel &lt;!here&gt; [docs](https://example.org)` https://page/log");
+    }
+
+    @Test
+    void noTextReordersTheLine() {
+        event.with("title", "a\u202eb\u2067c").withPaths(List.of("/d\u200fe\u061cf"), 1);
+        assertThat(chatText()).startsWith("`Commit: a b c (/d e f)`");
     }
 
     @Test

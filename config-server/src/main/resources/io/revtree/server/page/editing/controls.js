@@ -38,7 +38,7 @@ export function input(field, value, id, name = field.name) {
     const options = given && !known.includes(given) ? [...known, given] : known;
     return html`<select id=${id} name=${field.name} data-given=${given} ?required=${field.key}>
       <option value="">not set</option>
-      ${options.map((option) => html`<option ?selected=${option === given}>${option}</option>`)}
+      ${options.map((option) => html`<option value=${option} ?selected=${option === given}>${option}</option>`)}
     </select>`;
   }
   // An input would drop the line breaks of its value.

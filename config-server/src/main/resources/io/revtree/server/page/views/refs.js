@@ -3,6 +3,7 @@ import {html, nothing} from '../lit/lit-html.js';
 import {asProblem, get, Problem, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {branchRights} from '../client/rights.js';
+import {inStoredOrder} from '../widgets/direction.js';
 import {entered, report, submitted} from '../widgets/dom.js';
 import {commitLink} from '../widgets/values.js';
 import {openProposals, proposalButton} from '../workflows/proposals.js';
@@ -113,7 +114,7 @@ export async function refsView(page, url) {
   /** @type {(kind: Kind, name: string, commit: Commit) => () => Promise<void>} */
   const remove = (kind, name, commit) =>
     page.action(async () => {
-      if (!confirm(`Delete ${name}? The commits that nothing else leads to are dropped later.`)) return;
+      if (!confirm(`Delete ${inStoredOrder(name)}? The commits that nothing else leads to are dropped later.`)) return;
       await write(
         'DELETE',
         withQuery(`/v1/${kind}`, {name}),
