@@ -203,7 +203,7 @@ class ProtectedRollbackTest {
             Thread writer = new Thread(second);
             writer.start();
             while (writer.getState() == Thread.State.RUNNABLE) { // until its draft waits behind the first one
-                Thread.yield();
+                Thread.onSpinWait();
             }
         });
 
