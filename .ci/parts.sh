@@ -2,7 +2,7 @@
 # The parts of .ci/run. Each is a function that runs in a shell of its own, which the first failing command ends.
 
 ci_parts=(lint style tests integration)
-full_parts=(modules planner servers versions cassandra faults trees publishing keycloak frr ansible jdk25 fuzz compare site release)
+full_parts=(modules planner servers versions cassandra faults trees publishing keycloak frr ansible jdk25 jdk26 fuzz compare site release)
 container_parts=(tests integration modules servers versions cassandra faults trees publishing)
 
 # verify ARGUMENT...: a test that is skipped without being listed fails. The logs of the last call are kept.
@@ -122,7 +122,7 @@ part_style() {
     .ci/check-page || status=1
     .ci/check-python || status=1
     shellcheck verify .ci/{run,*.sh,build-release,build-site,check-page,check-python,maven-errors,provision,release,smoke} examples/frr/{run,apply} \
-        benchmarks/{run,compare,dogma,sizes,build.sh} dist/deploy/{ready,revtree} dist/ansible/inventory || status=1
+        benchmarks/{run,compare,dogma,sizes,build.sh} dist/deploy/{ready,revtree} integration-tests/images/get-jdk dist/ansible/inventory || status=1
     javac -Xlint:all -Werror -d "$work/classes" .ci/*.java || status=1
     if command -v actionlint >/dev/null; then
         actionlint || status=1
@@ -219,14 +219,27 @@ part_ansible() {
     verify -pl config-cli -am -Dtest='Ansible*Test,RenderingPipelineTest'
 }
 
-# With the compiler and the garbage collector that applications have, which matter to the tests of threads and of memory.
-part_jdk25() {
-    local home suites='io/revtree/behaviours/*Test,!HostileBytesTest,!StarvingTest,RocksDbContractTest'
+# on_jdk HOME: with the compiler and the garbage collector that applications have, which matter to the tests of threads and of memory.
+on_jdk() {
+    local suites='io/revtree/behaviours/*Test,!HostileBytesTest,!StarvingTest,RocksDbContractTest'
     suites+=',LinearizabilityTest,RandomHistoriesTest,GroupCommitTest'
     suites+=',io/revtree/client/*Test,io/revtree/store/http/*Test,StoreOverHttpTest' # the users of the JDK's HTTP client
-    home=$(jdk25)
-    JAVA_HOME=$home verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Dit.test=NONE \
+    "$1/bin/java" -version
+    JAVA_HOME=$1 verify -pl config-core,config-client,config-server -am -Dtest="$suites" -Dit.test=NONE \
         -Drevtree.kills=4 -Drevtree.rounds.divisor=4 -Dtest.jvm.brief=
+}
+
+part_jdk25() {
+    local home
+    home=$(jdk25)
+    on_jdk "$home"
+}
+
+# From Debian's unstable suite, since conda-forge has no JDK 26.
+part_jdk26() {
+    local home
+    home=$(integration-tests/images/get-jdk 26)
+    on_jdk "$home"
 }
 
 # Jazzer fuzzes one target in each JVM, and picks its own seed.
