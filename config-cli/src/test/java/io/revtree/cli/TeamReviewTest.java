@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The review across teams of docs/guides/proposals.md in the shell, also beside release 0.4. */
+/** The review across teams of docs/guides/proposals.md in the shell, also beside releases 0.4 and 0.5. */
 @Tag("ci")
 class TeamReviewTest {
     /** An access file from before the teams were told apart. */
@@ -113,11 +113,11 @@ class TeamReviewTest {
         return "--store=http://" + server.uri().getAuthority() + "?token=" + tokens.get("admin");
     }
 
-    /** Starts a server of release 0.4 on the same store, and returns the option that leads to it. */
-    private String serveEarlier() throws IOException {
+    /** Starts a server of a release on the same store, and returns the option that leads to it. */
+    private String serveEarlier(String release) throws IOException {
         Path older = Files.writeString(folder.resolve("older.yaml"), OLDER_ACCESS);
         ProcessBuilder builder = new ProcessBuilder(EarlierLibrary.commandLine(
-                "0.4",
+                release,
                 "serve",
                 "--listen=0",
                 sharedStore(),
@@ -184,8 +184,22 @@ class TeamReviewTest {
     }
 
     @Test
+    void release05LandsNothingOnTheApprovalOfARevokedToken() throws Exception {
+        String old = serveEarlier("0.5");
+        succeed("north", "approve", "1", expect());
+        TokenFile file = new TokenFile(folder.resolve("tokens"));
+        file.remove("north");
+        tokens.put("north", file.add("north", Role.WRITE));
+        as("anna").run("land", "1", old).fails(1, "approval");
+
+        succeed("north", "approve", "1", expect(), old);
+        succeed("south", "approve", "1", expect(), old);
+        succeed("anna", "land", "1");
+    }
+
+    @Test
     void release04CountsNoPartialApprovalAndLosesNothing() throws Exception {
-        String old = serveEarlier();
+        String old = serveEarlier("0.4");
         succeed("north", "approve", "1", expect());
         succeed("north", "comment", "1", "fine here");
         as("anna").run("land", "1", old).fails(1, "needs 1 more approval");
@@ -211,7 +225,7 @@ class TeamReviewTest {
 
     @Test
     void release04LandsNothingWhileApproversAreRequired() throws Exception {
-        String old = serveEarlier();
+        String old = serveEarlier("0.4");
         succeed("north", "approve", "1", expect(), old);
         enforce(access);
         as("anna").run("land", "1", old).fails(1, "required_approvers");
