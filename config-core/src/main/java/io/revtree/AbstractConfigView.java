@@ -50,16 +50,22 @@ abstract class AbstractConfigView implements ConfigView {
         return null;
     }
 
+    /** Returns the same, or else the reads of a serializable function that reads through this view instead of its transaction. */
+    @Nullable
+    ReadSet readsOfThread() {
+        return reads();
+    }
+
     /** Tells the transaction, if there is one, of a read. */
     final void note(String path, Function<String, TrackedRead> read) {
-        ReadSet reads = reads();
+        ReadSet reads = readsOfThread();
         if (reads != null) {
             reads.add(read.apply(fromRoot(path)));
         }
     }
 
     final void noteContent(String path, int depth) {
-        ReadSet reads = reads();
+        ReadSet reads = readsOfThread();
         if (reads != null) {
             reads.add(new TrackedRead.Content(fromRoot(path), depth));
         }

@@ -9,6 +9,7 @@ import io.revtree.folder.PreparedApply;
 import io.revtree.internal.check.hooks.Worktree;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.branch.RunningFunction;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.HistoryCuts;
 import io.revtree.internal.commit.repository.Repository;
@@ -64,7 +65,7 @@ public class ConfigBranch extends TreeEditor {
 
     ConfigBranch(RootParts parts, Branch branch) {
         this(parts, branch, CommitOptions.standard());
-        if (repository.settings().following() == TreeSettings.Following.ON) {
+        if (repository.settings().following() == TreeSettings.Choice.ON) {
             watches.follow(branch);
         }
     }
@@ -81,8 +82,11 @@ public class ConfigBranch extends TreeEditor {
         TreeSettings settings = repository.settings();
         this.writer = new BranchWriter(
                 repository, branch, options.keys(settings), message -> options.info(settings, message));
-        this.transactions =
-                new RetriedTransaction(repository, branch, settings.serializable() ? options.serializable() : options);
+        this.transactions = new RetriedTransaction(
+                repository,
+                branch,
+                settings.serializable() == TreeSettings.Choice.ON ? options.serializable() : options,
+                parts.outdatedReads());
     }
 
     /**
@@ -883,6 +887,12 @@ public class ConfigBranch extends TreeEditor {
     final @Nullable ReadSet reads() {
         Worktree joined = branch.hooks().currentWorktree();
         return joined == null ? null : joined.reads();
+    }
+
+    @Override
+    final @Nullable ReadSet readsOfThread() {
+        ReadSet joined = reads();
+        return joined == null ? RunningFunction.serializableReads(branch) : joined;
     }
 
     /** Reads once more from the newest state if the known one was pruned and collected meanwhile. */

@@ -301,6 +301,12 @@ public final class ConfigProxy extends TreeEditor implements AutoCloseable {
     }
 
     @Override
+    @Nullable
+    ReadSet readsOfThread() {
+        return branch.readsOfThread();
+    }
+
+    @Override
     Message compute(ConfigPath path, @Nullable String field, UnaryOperator<Message> change, boolean strict) {
         checkOpen();
         return branch.compute(path, field, change, strict);

@@ -1137,20 +1137,21 @@ public final class ConfigRoot extends ConfigBranch implements AutoCloseable {
          * @return this builder
          */
         public Builder follow(boolean follow) {
-            settings.following = follow ? TreeSettings.Following.ON : TreeSettings.Following.OFF;
+            settings.following = TreeSettings.Choice.of(follow);
             return this;
         }
 
         /**
          * Sets whether the transactions of this root are {@linkplain CommitOptions#serializable() serializable}. The default is
          * {@code false}. A transaction that {@linkplain ConfigBranch#begin(String) begins on an earlier revision} asks for a merge, and
-         * is serializable only by its own options.
+         * is serializable only by its own options. A root that has not chosen logs a warning when it first merges a function whose read
+         * is outdated.
          *
          * @param serializable whether each transaction acts as if it had run alone at the moment of its commit
          * @return this builder
          */
         public Builder serializable(boolean serializable) {
-            settings.serializable = serializable;
+            settings.serializable = TreeSettings.Choice.of(serializable);
             return this;
         }
 

@@ -16,7 +16,6 @@ import io.revtree.internal.commit.branch.BranchUpdate;
 import io.revtree.internal.commit.branch.CommitAttempt;
 import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.branch.HookedAttempt;
-import io.revtree.internal.commit.branch.OwnCommits;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Conversions;
 import io.revtree.internal.commit.repository.Repository;
@@ -81,6 +80,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /** True if this transaction began on a state that lacks required content, so it cannot be committed. */
     private boolean lacksContent;
 
+    private boolean hasDroppedEdits;
     private String author;
 
     /** The message that the user gave; null for the summary of the edits. */
@@ -179,7 +179,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
                 null,
                 new ReadSet(options.isSerializable()),
                 options.isStrict());
-        this.lostUpdates = options.isSerializable() ? new LostUpdateCheck(null) : null;
+        this.lostUpdates = options.isSerializable() ? new LostUpdateCheck(null, null) : null;
         this.author = options.authorOr(author);
         this.message = options.message();
         this.expectedChange = options.expected();
@@ -579,7 +579,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         boolean isQuick = edited.isLight() && branch.hooks().isIdle();
         Tree made = isQuick ? edited : edited.hash();
         if (lostUpdates != null) {
-            lostUpdates.warnOfOwnCommits(branch.name());
+            lostUpdates.checkOwnCommits(branch.name(), reads());
         }
         CommitAttempt attempt = new CommitAttempt() {
             /** The conflict after which the edits have run again. Their first run must then not land, since the caller saw a later one. */
@@ -667,8 +667,8 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     }
 
     /** Makes this the transaction of a function, which can run again instead of losing an update. */
-    ConfigTransaction ofFunction(OwnCommits own) {
-        lostUpdates = new LostUpdateCheck(own);
+    ConfigTransaction ofFunction(LostUpdateCheck check) {
+        lostUpdates = check;
         return this;
     }
 
@@ -751,7 +751,13 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     /** Cancels the transaction if it has not ended. */
     @Override
     public void close() {
+        hasDroppedEdits |= !ended() && !summary.isEmpty();
         end();
+    }
+
+    /** Returns whether {@link #close} has discarded edits that were neither committed nor cancelled. */
+    boolean hasDroppedEdits() {
+        return hasDroppedEdits;
     }
 
     boolean ended() {

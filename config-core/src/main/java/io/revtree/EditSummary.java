@@ -28,6 +28,10 @@ final class EditSummary {
         }
     }
 
+    boolean isEmpty() {
+        return named.isEmpty();
+    }
+
     /** Returns the message; for one edit, it is that of the same edit outside a transaction. */
     String message() {
         String rest = others == 0 ? "" : " and " + others + (others == 1 ? " more edit" : " more edits");

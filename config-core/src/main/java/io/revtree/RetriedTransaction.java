@@ -3,9 +3,11 @@ package io.revtree;
 import io.revtree.internal.check.hooks.Worktree;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
-import io.revtree.internal.commit.branch.OwnCommits;
+import io.revtree.internal.commit.branch.RunningFunction;
 import io.revtree.internal.commit.branch.TransactionTurn;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.write.LostUpdateCheck;
+import io.revtree.internal.commit.write.OutdatedReadWarning;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
 import java.util.Objects;
@@ -13,6 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs edits in a transaction, and again on the newest state while others conflict: first in a race with them, and then in a
@@ -20,14 +24,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetriedTransaction {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigTransaction.class);
     private static final int TRIES_MAX = 40;
     private static final int RACES_BEFORE_TURN = 2;
 
     private final Repository repository;
     private final Branch branch;
     private final CommitOptions options;
+    private final @Nullable OutdatedReadWarning warning;
 
-    RetriedTransaction(Repository repository, Branch branch, CommitOptions options) {
+    RetriedTransaction(
+            Repository repository, Branch branch, CommitOptions options, @Nullable OutdatedReadWarning warning) {
+        this.warning = warning;
         this.repository = repository;
         this.branch = branch;
         this.options = options;
@@ -49,9 +57,9 @@ final class RetriedTransaction {
         return prepare(this::newest, edits);
     }
 
-    /** Returns the same for a caller that has just read the head. */
+    /** Returns the same for a server, which has just read the head, and whose requests state their conditions themselves. */
     PreparedCommit prepareRefreshed(Consumer<ConfigTransaction> edits) {
-        return prepare(branch::head, edits);
+        return new RetriedTransaction(repository, branch, options, null).prepare(branch::head, edits);
     }
 
     private PreparedCommit prepare(Supplier<BranchHead> first, Consumer<ConfigTransaction> edits) {
@@ -131,6 +139,8 @@ final class RetriedTransaction {
                 call(edits, transaction);
                 if (!transaction.ended()) {
                     transaction.commit();
+                } else if (transaction.hasDroppedEdits()) {
+                    reportDroppedEdits();
                 }
             } catch (PrunedRevisionException e) {
                 if (newest() == base) {
@@ -147,12 +157,23 @@ final class RetriedTransaction {
 
         private void call(Function<ConfigTransaction, R> edits, ConfigTransaction transaction) {
             long began = SystemCalls.nanoTime();
-            try (OwnCommits own = OwnCommits.record(branch)) {
-                result = edits.apply(transaction.ofFunction(own));
+            try (RunningFunction function = RunningFunction.begin(branch, transaction.reads())) {
+                result = edits.apply(transaction.ofFunction(new LostUpdateCheck(function, warning)));
             } finally {
                 functionNanos = SystemCalls.nanoTime() - began;
             }
         }
+    }
+
+    /** Programs of earlier releases may close a transaction to cancel it, so only a serializable one is refused. */
+    private void reportDroppedEdits() {
+        String problem =
+                "the function has closed its transaction, so its edits are not committed; remove the try (tx), or call cancel() if"
+                        + " that is meant";
+        if (options.isSerializable()) {
+            throw new ClosedTransactionException(problem);
+        }
+        LOG.warn(problem);
     }
 
     private ConfigTransaction begin(BranchHead base, ConfigPath place) {

@@ -3,6 +3,8 @@ package io.revtree;
 import io.revtree.internal.commit.branch.Branches;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.commit.repository.TreeSettings;
+import io.revtree.internal.commit.write.OutdatedReadWarning;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.internal.history.watch.BranchWatchers;
@@ -23,6 +25,7 @@ record RootParts(
         Branches branches,
         BranchWatchers watches,
         StaleReadWarning staleReads,
+        OutdatedReadWarning outdatedReads,
         ProposalRecords proposals,
         Ledgers ledgers,
         StoredFolders folders,
@@ -50,6 +53,7 @@ record RootParts(
                 branches,
                 watches,
                 new StaleReadWarning(watches),
+                new OutdatedReadWarning(repository.settings().serializable() == TreeSettings.Choice.UNSET),
                 proposals,
                 ledgers,
                 folders,

@@ -51,7 +51,14 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
                 field == null
                         ? new TrackedRead.Content(path.toString(), 0)
                         : new TrackedRead.Field(path.toString(), field));
-        Message changed = change.apply(tree().read(path, 0));
+        Tree before = tree();
+        Message own = before.read(path, 0);
+        Message changed = change.apply(own);
+        if (tree() != before && !tree().read(path, 0).equals(own)) {
+            throw new RejectedChangeException(
+                    path.toString(),
+                    "the function of edit has changed this node too, and its result would overwrite that; make the other edit first");
+        }
         make(new EditDescription("update", path), tree -> tree.update(path, changed, strictly));
         return changed;
     }
@@ -185,6 +192,12 @@ abstract class TreeEditor extends AbstractConfigView implements ConfigEditor {
         @Nullable
         ReadSet reads() {
             return editor.reads();
+        }
+
+        @Override
+        @Nullable
+        ReadSet readsOfThread() {
+            return editor.readsOfThread();
         }
 
         @Override

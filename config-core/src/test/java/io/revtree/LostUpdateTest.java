@@ -175,7 +175,7 @@ class LostUpdateTest {
     @Test
     void aCommitOfTheFunctionsOwnThreadMergesWithAWarning() {
         try (CapturedLog log = new CapturedLog()) {
-            root.with(CommitOptions.standard().serializable()).transactVoid(tx -> {
+            root.transactVoid(tx -> {
                 Sample.set(root, "1", Sample.version(tx, "1") + "+");
                 Sample.set(tx, "1", "+");
                 Sample.set(tx, "2", "+");

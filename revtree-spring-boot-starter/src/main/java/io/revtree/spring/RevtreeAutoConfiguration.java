@@ -15,6 +15,7 @@ import io.revtree.status.Confirmations;
 import io.revtree.store.InvalidStoreUrlException;
 import io.revtree.store.KvStore;
 import java.nio.file.Path;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.InitializingBean;
@@ -90,10 +91,9 @@ public final class RevtreeAutoConfiguration {
         }
         Message initial = GeneratedMessages.defaultInstance(type);
         Schema schema = schema(initial, properties.publicKey(), keyring.getIfAvailable());
-        ConfigRoot.Builder builder = ConfigRoot.builder(store, schema)
-                .follow(properties.follow())
-                .serializable(properties.serializable())
-                .formatVersion(properties.formatVersion());
+        ConfigRoot.Builder builder =
+                ConfigRoot.builder(store, schema).follow(properties.follow()).formatVersion(properties.formatVersion());
+        Optional.ofNullable(properties.serializable()).ifPresent(builder::serializable);
         String author =
                 properties.author() == null ? environment.getProperty("spring.application.name") : properties.author();
         if (author != null) {

@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param publicKey public key that seals the secrets if the application creates the tree; by default that of the key file
  * @param reconcilers settings of the methods with ConfigReconciler, by the name of the reconciler
  * @param keepDeadlines whether the application also takes back the unconfirmed commits of other processes and of its own earlier runs
- * @param serializable whether each transaction acts as if it had run alone at the moment of its commit
+ * @param serializable whether each transaction acts as if it had run alone at the moment of its commit; by default not, with a warning at the first outdated read
  */
 @ConfigurationProperties("revtree")
 public record RevtreeProperties(
@@ -35,7 +35,7 @@ public record RevtreeProperties(
         @Nullable String publicKey,
         @DefaultValue Map<String, ReconcilerProperties> reconcilers,
         @DefaultValue("false") boolean keepDeadlines,
-        @DefaultValue("false") boolean serializable) {
+        @Nullable Boolean serializable) {
 
     /** Creates the properties. */
     @ConstructorBinding
@@ -77,7 +77,7 @@ public record RevtreeProperties(
                 publicKey,
                 reconcilers,
                 keepDeadlines,
-                false);
+                null);
     }
 
     /**

@@ -30,9 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One branch as this process sees it: the newest known head, and the only way to commit to the branch. The head is
@@ -60,6 +63,8 @@ import org.jspecify.annotations.Nullable;
  * another reason is split, so that a commit that cannot be stored fails alone.
  */
 public final class Branch {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ConfigTransaction");
 
     private final Repository repository;
     private final KvStore store;
@@ -301,7 +306,7 @@ public final class Branch {
                     case RETURN -> {
                         reports.ended(pending);
                         Draft landed = pending.outcome();
-                        OwnCommits.landed(this, landed);
+                        RunningFunction.landed(this, landed);
                         follower.returning(landed, scheduler.isQueued());
                         return landed;
                     }
@@ -329,6 +334,12 @@ public final class Branch {
         long limitNanos = Math.min(
                 WriterQueue.limitFor(functionNanos, 0), settings.commitTimeout().toNanos() / 2);
         if (functionNanos >= limitNanos) {
+            LOG.warn(
+                    "the function of a transaction on branch '{}' keeps losing to other writers. It takes {} ms, and they wait for at most {} ms;"
+                            + " do the slow work before the transaction",
+                    name,
+                    TimeUnit.NANOSECONDS.toMillis(functionNanos),
+                    TimeUnit.NANOSECONDS.toMillis(limitNanos));
             return null;
         }
         PendingCommit place = groupCommit.enterTurn(new CommitInfo(lost, settings.author(), ""));

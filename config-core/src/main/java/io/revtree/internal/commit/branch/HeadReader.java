@@ -30,7 +30,7 @@ final class HeadReader implements BranchListener {
         this.name = name;
         this.ref = HeadRef.PREFIX + name;
         TreeSettings settings = repository.settings();
-        boolean warns = settings.following() == TreeSettings.Following.UNSET
+        boolean warns = settings.following() == TreeSettings.Choice.UNSET
                 && repository.store().isShared();
         this.clock = warns ? settings.clock() : null;
         noteChecked();

@@ -46,8 +46,8 @@ public record TreeSettings(
         Duration commitTimeout,
         Duration hookTimeout,
         Duration pollInterval,
-        Following following,
-        boolean serializable,
+        Choice following,
+        Choice serializable,
         @Nullable Executor executor,
         ObserverList observer,
         List<Check> checks,
@@ -56,11 +56,16 @@ public record TreeSettings(
         boolean compress,
         int formatVersion) {
 
-    /** The program's choice whether to follow other processes. Without one, they are not followed, and a stale read is logged. */
-    public enum Following {
+    /** A switch that is off by default. A root that has not chosen warns when the default does harm. */
+    public enum Choice {
         UNSET,
         ON,
-        OFF
+        OFF;
+
+        /** Returns the choice that a program has made. */
+        public static Choice of(boolean isOn) {
+            return isOn ? ON : OFF;
+        }
     }
 
     /** Default branch. */
@@ -96,7 +101,7 @@ public record TreeSettings(
         Builder side = new Builder();
         side.author = SIDE_AUTHOR;
         side.cacheBytesMax = 0;
-        side.following = Following.OFF;
+        side.following = Choice.OFF;
         side.clock = clock;
         side.commitTimeout = commitTimeout;
         return side.build();
@@ -107,7 +112,7 @@ public record TreeSettings(
         Builder migration = new Builder();
         migration.author = author;
         migration.branch = branch;
-        migration.following = Following.OFF;
+        migration.following = Choice.OFF;
         migration.cacheBytesMax = cacheBytesMax;
         migration.clock = clock;
         migration.commitTimeout = commitTimeout;
@@ -128,8 +133,8 @@ public record TreeSettings(
         public Duration commitTimeout = Duration.ofMinutes(1);
         public Duration hookTimeout = Duration.ofSeconds(10);
         public Duration pollInterval = Duration.ofMillis(500);
-        public Following following = Following.UNSET;
-        public boolean serializable;
+        public Choice following = Choice.UNSET;
+        public Choice serializable = Choice.UNSET;
         public @Nullable Executor executor;
         public ObserverList observer = ObserverList.EMPTY;
         public final List<Check> checks = new ArrayList<>();

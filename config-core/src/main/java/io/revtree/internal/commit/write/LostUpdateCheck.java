@@ -3,13 +3,16 @@ package io.revtree.internal.commit.write;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPath;
 import io.revtree.Conflict;
+import io.revtree.RejectedChangeException;
 import io.revtree.internal.check.secrets.SecretMerge;
-import io.revtree.internal.commit.branch.OwnCommits;
+import io.revtree.internal.commit.branch.RunningFunction;
 import io.revtree.internal.tree.diff.DiffScope;
+import io.revtree.internal.tree.diff.ReadSet;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.merge.ThreeWayMerge.Merged;
 import io.revtree.internal.tree.path.Tree;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,28 +21,50 @@ import org.slf4j.LoggerFactory;
  * Guard of a transaction against lost updates. A merge takes equal changes of both sides as one, so two increments of a counter would count
  * once.
  *
- * @param own the commits of the function's own thread, which merge like any other change; null without a function
+ * @param function the run of the transaction's function; null without one
+ * @param warning null unless the function is that of a program
  */
-public record LostUpdateCheck(@Nullable OwnCommits own) {
+public record LostUpdateCheck(
+        @Nullable RunningFunction function, @Nullable OutdatedReadWarning warning) {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ConfigTransaction");
+    private static final String REMEDY =
+            "edit through the transaction (tx.), not through the root (root.) or a second transaction";
 
-    /** Logs a warning if the function's own thread has committed to the branch. */
-    public void warnOfOwnCommits(String branch) {
-        if (own != null && !own.changes().isEmpty()) {
+    private List<RunningFunction.Change> ownCommits() {
+        return function == null ? List.of() : function.ownCommits();
+    }
+
+    /**
+     * Warns if the function's own thread has committed to the branch. Such commits merge, unless that breaks a serializable transaction.
+     *
+     * @throws RejectedChangeException if one has changed data on which a serializable transaction depends
+     */
+    public void checkOwnCommits(String branch, ReadSet reads) {
+        for (RunningFunction.Change change : ownCommits()) {
+            Set<ConfigPath> places = reads.isSerializable() ? reads.changed(change.before(), change.after()) : Set.of();
+            if (!places.isEmpty()) {
+                throw new RejectedChangeException(
+                        places.iterator().next().toString(),
+                        "the function of a serializable transaction depends on this, and has changed it by a separate commit. That commit"
+                                + " stays, and the transaction is cancelled; " + REMEDY);
+            }
+        }
+        if (!ownCommits().isEmpty()) {
             LOG.warn(
                     "the function of a transaction has made a separate commit on branch '{}'. That commit stays if the transaction fails, and"
-                            + " is repeated if the function runs again; edit through the transaction (tx.), not through the root (root.)",
-                    branch);
+                            + " is repeated if the function runs again; {}",
+                    branch,
+                    REMEDY);
         }
     }
 
     /** Returns the tree of a head without the commits of the function's own thread. A value that others changed again stays. */
     public Tree ofOthers(Tree head, SecretMerge merger) {
-        List<OwnCommits.Change> changes = own == null ? List.of() : own.changes();
+        List<RunningFunction.Change> changes = ownCommits();
         Tree others = head;
         for (int i = changes.size() - 1; i >= 0; i--) {
-            OwnCommits.Change change = changes.get(i);
+            RunningFunction.Change change = changes.get(i);
             others = merger.of(change.after(), others, change.before()).tree().hash();
         }
         return others;

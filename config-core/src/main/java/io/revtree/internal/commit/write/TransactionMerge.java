@@ -65,6 +65,9 @@ public record TransactionMerge(
         if (!conflicts.isEmpty()) {
             return refused(merged.tree(), conflicts, true);
         }
+        if (lostUpdates != null && lostUpdates.warning() != null) {
+            lostUpdates.warning().merging(conditions.reads(), seen(began), seen(others));
+        }
         Tree next = merged.tree().hash();
         conflicts = moves.conflicts(began, stored, next);
         return conflicts.isEmpty() ? new Result(next, conflicts, false) : refused(next, conflicts, false);

@@ -33,6 +33,11 @@ public final class ReadSet {
         this.serializable = serializable;
     }
 
+    /** Returns whether the transaction depends on all its reads. */
+    public boolean isSerializable() {
+        return serializable;
+    }
+
     /** Notes a read, whether it finds something or not. A parallel stream may call this from several threads. */
     public synchronized void add(TrackedRead read) {
         reads.add(serializable || reads.size() < READS_MAX ? read : TrackedRead.Content.ALL);
@@ -65,6 +70,13 @@ public final class ReadSet {
         if (places.isEmpty() && !reads.isEmpty()) {
             addDifferences(reads, began, serializable ? now : withClaimedNodes(began, now), places);
         }
+        return places;
+    }
+
+    /** Returns the places that were read and that differ in two trees, whether the transaction depends on them or not. */
+    public Set<ConfigPath> changed(Tree before, Tree after) {
+        Set<ConfigPath> places = new LinkedHashSet<>();
+        addDifferences(reads, before, after, places);
         return places;
     }
 
