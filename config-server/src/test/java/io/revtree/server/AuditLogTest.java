@@ -257,7 +257,9 @@ class AuditLogTest {
             assertThat(tokens.add("ada", Role.READ)).isNotEmpty();
             assertThat(landing.getAsInt()).as("with a demoted one").isBetween(400, 499);
             tokens.remove("ada");
-            assertThat(tokens.add("ada", Role.ADMIN)).isNotEmpty();
+            String renewed = "Bearer " + tokens.add("ada", Role.ADMIN);
+            assertThat(landing.getAsInt()).as("with a new one").isBetween(400, 499);
+            network.send("POST", "/v1/proposals/1/approve?expect=" + change, "", "", "Authorization", renewed);
             assertThat(landing.getAsInt()).isEqualTo(200);
             assertThat(columns("landing", "caller", "proposal", "change", "approvers"))
                     .containsExactly("anna 1 " + change + " ada");
