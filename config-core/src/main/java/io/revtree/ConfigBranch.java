@@ -879,8 +879,14 @@ public class ConfigBranch extends TreeEditor {
     @Override
     final Tree tree() {
         checkOpen();
+        Worktree read = worktreeToRead();
+        return read == null ? branch.head().tree() : read.tree();
+    }
+
+    /** Returns the transaction that the reads of this thread belong to: that of a before hook, or of a serializable function. */
+    private @Nullable Worktree worktreeToRead() {
         Worktree joined = branch.hooks().currentWorktree();
-        return joined == null ? branch.head().tree() : joined.tree();
+        return joined == null ? RunningFunction.serializableWorktree(branch) : joined;
     }
 
     @Override
@@ -891,8 +897,8 @@ public class ConfigBranch extends TreeEditor {
 
     @Override
     final @Nullable ReadSet readsOfThread() {
-        ReadSet joined = reads();
-        return joined == null ? RunningFunction.serializableReads(branch) : joined;
+        Worktree read = worktreeToRead();
+        return read == null ? null : read.reads();
     }
 
     /** Reads once more from the newest state if the known one was pruned and collected meanwhile. */

@@ -579,7 +579,7 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
         boolean isQuick = edited.isLight() && branch.hooks().isIdle();
         Tree made = isQuick ? edited : edited.hash();
         if (lostUpdates != null) {
-            lostUpdates.checkOwnCommits(branch.name(), reads());
+            lostUpdates.checkOwnCommits(reads());
         }
         CommitAttempt attempt = new CommitAttempt() {
             /** The conflict after which the edits have run again. Their first run must then not land, since the caller saw a later one. */
@@ -816,6 +816,10 @@ public final class ConfigTransaction extends TreeEditor implements PreparedCommi
     @Override
     NodeSet visible() {
         return guard == null || branch.hooks().currentWorktree() == worktree ? NodeSet.ALL : guard.visible();
+    }
+
+    Worktree worktree() {
+        return worktree;
     }
 
     @Override

@@ -157,7 +157,7 @@ final class RetriedTransaction {
 
         private void call(Function<ConfigTransaction, R> edits, ConfigTransaction transaction) {
             long began = SystemCalls.nanoTime();
-            try (RunningFunction function = RunningFunction.begin(branch, transaction.reads())) {
+            try (RunningFunction function = RunningFunction.begin(branch, transaction.worktree())) {
                 result = edits.apply(transaction.ofFunction(new LostUpdateCheck(function, warning)));
             } finally {
                 functionNanos = SystemCalls.nanoTime() - began;

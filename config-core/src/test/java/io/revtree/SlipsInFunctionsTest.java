@@ -45,6 +45,33 @@ class SlipsInFunctionsTest {
     }
 
     @Test
+    void aReadThroughTheRootSeesTheEditsSoFar() {
+        safe.transactVoid(tx -> {
+            allocate(safe, tx, "a");
+            allocate(safe, tx, "b");
+            tx.commit();
+            assertThat(Sample.version(safe, "a") + Sample.version(safe, "b")).isEqualTo("56");
+        });
+    }
+
+    @Test
+    void aSeparateCommitIsReportedEvenIfTheFunctionThrows() {
+        try (CapturedLog log = new CapturedLog()) {
+            safe.transactVoid(tx -> {
+                allocate(tx, tx, "a");
+                tx.commit();
+            });
+            assertThat(log.text()).doesNotContain("separate commit");
+            assertThatThrownBy(() -> safe.transactVoid(tx -> {
+                        safe.remove("/adapters/a");
+                        throw new IllegalStateException("no label is left");
+                    }))
+                    .hasMessage("no label is left");
+            assertThat(log.text()).contains("separate commit");
+        }
+    }
+
+    @Test
     void aSeparateCommitThatOutdatesAReadIsRefusedWithoutAnotherRun() {
         assertThatThrownBy(() -> safe.transactVoid(tx -> {
                     allocate(tx, tx, "a");

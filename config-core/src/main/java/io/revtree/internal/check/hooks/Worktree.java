@@ -195,6 +195,11 @@ public final class Worktree {
         owner = null;
     }
 
+    /** Returns whether the transaction has ended. */
+    public boolean hasEnded() {
+        return tree == null;
+    }
+
     /** Ends the transaction and releases the tree. */
     public void end() {
         tree = null;

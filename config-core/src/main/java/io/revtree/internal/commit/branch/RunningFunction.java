@@ -1,10 +1,12 @@
 package io.revtree.internal.commit.branch;
 
-import io.revtree.internal.tree.diff.ReadSet;
+import io.revtree.internal.check.hooks.Worktree;
 import io.revtree.internal.tree.path.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One run of the function of a transaction. It notices if the thread uses the branch instead of the transaction, typically by writing
@@ -12,33 +14,38 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningFunction implements AutoCloseable {
 
+    /** The advice after a commit of the function's own thread. */
+    public static final String REMEDY =
+            "edit through the transaction (tx.), not through the root (root.) or a second transaction";
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ConfigTransaction");
     private static final ThreadLocal<@Nullable RunningFunction> INNERMOST = new ThreadLocal<>();
 
     /** The trees before and after one commit, or several with no other one between them. */
     public record Change(Tree before, Tree after) {}
 
     private final Branch branch;
-    private final ReadSet reads;
+    private final Worktree worktree;
     private final @Nullable RunningFunction outer = INNERMOST.get();
     private final List<Change> ownCommits = new ArrayList<>();
 
-    private RunningFunction(Branch branch, ReadSet reads) {
+    private RunningFunction(Branch branch, Worktree worktree) {
         this.branch = branch;
-        this.reads = reads;
+        this.worktree = worktree;
     }
 
     /** Observes this thread until the result is closed. */
-    public static RunningFunction begin(Branch branch, ReadSet reads) {
-        RunningFunction function = new RunningFunction(branch, reads);
+    public static RunningFunction begin(Branch branch, Worktree worktree) {
+        RunningFunction function = new RunningFunction(branch, worktree);
         INNERMOST.set(function);
         return function;
     }
 
-    /** Returns the reads of the serializable transaction whose function this thread runs on a branch; null if there is none. */
-    public static @Nullable ReadSet serializableReads(Branch branch) {
+    /** Returns the worktree of the serializable transaction whose function this thread runs on a branch; null if there is none. */
+    public static @Nullable Worktree serializableWorktree(Branch branch) {
         for (RunningFunction open = INNERMOST.get(); open != null; open = open.outer) {
-            if (open.branch == branch && open.reads.isSerializable()) {
-                return open.reads;
+            if (open.isOn(branch) && open.worktree.reads().isSerializable()) {
+                return open.worktree;
             }
         }
         return null;
@@ -47,13 +54,25 @@ public final class RunningFunction implements AutoCloseable {
     /** Notes a draft of this thread that has landed. */
     static void landed(Branch branch, Draft draft) {
         for (RunningFunction open = INNERMOST.get(); open != null; open = open.outer) {
-            if (open.branch == branch && draft.moves()) {
+            if (open.isOn(branch) && draft.moves()) {
                 open.add(draft.base().tree(), draft.next().tree());
             }
         }
     }
 
+    /** The function may go on after it has committed or cancelled its transaction. */
+    private boolean isOn(Branch other) {
+        return branch == other && !worktree.hasEnded();
+    }
+
     private void add(Tree before, Tree after) {
+        if (ownCommits.isEmpty()) {
+            LOG.warn(
+                    "the function of a transaction has made a separate commit on branch '{}'. That commit stays if the transaction fails, and"
+                            + " is repeated if the function runs again; {}",
+                    branch.name(),
+                    REMEDY);
+        }
         int last = ownCommits.size() - 1;
         if (last >= 0 && ownCommits.get(last).after() == before) {
             ownCommits.set(last, new Change(ownCommits.get(last).before(), after));

@@ -14,8 +14,6 @@ import io.revtree.internal.tree.path.Tree;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Guard of a transaction against lost updates. A merge takes equal changes of both sides as one, so two increments of a counter would count
@@ -27,35 +25,24 @@ import org.slf4j.LoggerFactory;
 public record LostUpdateCheck(
         @Nullable RunningFunction function, @Nullable OutdatedReadWarning warning) {
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ConfigTransaction");
-    private static final String REMEDY =
-            "edit through the transaction (tx.), not through the root (root.) or a second transaction";
-
     private List<RunningFunction.Change> ownCommits() {
         return function == null ? List.of() : function.ownCommits();
     }
 
     /**
-     * Warns if the function's own thread has committed to the branch. Such commits merge, unless that breaks a serializable transaction.
+     * Lets the commits of the function's own thread merge, unless that breaks a serializable transaction.
      *
      * @throws RejectedChangeException if one has changed data on which a serializable transaction depends
      */
-    public void checkOwnCommits(String branch, ReadSet reads) {
+    public void checkOwnCommits(ReadSet reads) {
         for (RunningFunction.Change change : ownCommits()) {
             Set<ConfigPath> places = reads.isSerializable() ? reads.changed(change.before(), change.after()) : Set.of();
             if (!places.isEmpty()) {
                 throw new RejectedChangeException(
                         places.iterator().next().toString(),
                         "the function of a serializable transaction depends on this, and has changed it by a separate commit. That commit"
-                                + " stays, and the transaction is cancelled; " + REMEDY);
+                                + " stays, and the transaction is cancelled; " + RunningFunction.REMEDY);
             }
-        }
-        if (!ownCommits().isEmpty()) {
-            LOG.warn(
-                    "the function of a transaction has made a separate commit on branch '{}'. That commit stays if the transaction fails, and"
-                            + " is repeated if the function runs again; {}",
-                    branch,
-                    REMEDY);
         }
     }
 
