@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,10 @@ public final class Branch {
     private final List<WorkflowGuard> guards;
     private final Hooks hooks;
     private final Checks checks;
+
+    /** The number of {@link RunningFunction}s that are serializable, in all threads. Without one, a read needs no thread-local lookup. */
+    final AtomicInteger serializableFunctions = new AtomicInteger();
+
     private final List<BranchListener> listeners = new CopyOnWriteArrayList<>();
 
     /**

@@ -38,11 +38,15 @@ public final class RunningFunction implements AutoCloseable {
     public static RunningFunction begin(Branch branch, Worktree worktree) {
         RunningFunction function = new RunningFunction(branch, worktree);
         INNERMOST.set(function);
+        function.count(1);
         return function;
     }
 
     /** Returns the worktree of the serializable transaction whose function this thread runs on a branch; null if there is none. */
     public static @Nullable Worktree serializableWorktree(Branch branch) {
+        if (branch.serializableFunctions.get() == 0) {
+            return null;
+        }
         for (RunningFunction open = INNERMOST.get(); open != null; open = open.outer) {
             if (open.isOn(branch) && open.worktree.reads().isSerializable()) {
                 return open.worktree;
@@ -89,5 +93,12 @@ public final class RunningFunction implements AutoCloseable {
     @Override
     public void close() {
         INNERMOST.set(outer);
+        count(-1);
+    }
+
+    private void count(int change) {
+        if (worktree.reads().isSerializable()) {
+            branch.serializableFunctions.addAndGet(change);
+        }
     }
 }
