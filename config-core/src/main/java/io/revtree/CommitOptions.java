@@ -112,6 +112,9 @@ public final class CommitOptions {
      * change any of these meanwhile, {@link ConfigBranch#transact} runs its function again, and a transaction from
      * {@link ConfigBranch#begin()} has a conflict. {@link ConfigRoot.Builder#serializable} sets this for a whole root.
      *
+     * <p>Within the function of {@code transact}, the root and its proxies read from the transaction too. Reads of a snapshot do not count.
+     * A separate commit of the function that changes data on which it depends makes {@code transact} throw {@link RejectedChangeException}.
+     *
      * @return the changed options
      */
     public CommitOptions serializable() {

@@ -39,7 +39,7 @@ public sealed interface TrackedRead {
         /** Returns the path of the node or the container. */
         String path();
 
-        /** Returns whether the read gives the same result for two roots. */
+        /** Returns whether the read gives the same result in two trees. */
         boolean isSame(ResolvedPath route, Tree before, Tree after);
 
         @Override
@@ -56,7 +56,7 @@ public sealed interface TrackedRead {
         }
     }
 
-    /** Whether a node, or the owner of a container, exists. */
+    /** The existence of a node, or of the owner of a container. */
     record Presence(String path) implements OfPath {
 
         @Override
