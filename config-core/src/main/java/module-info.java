@@ -20,18 +20,21 @@ module io.revtree {
             io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service;
-    exports io.revtree.internal.workflow.call to
-            io.revtree.reconciler,
-            io.revtree.server,
-            io.revtree.service;
-    exports io.revtree.internal.workflow.due to
-            io.revtree.reconciler;
     exports io.revtree.internal.workflow.lease to
             io.revtree.reconciler,
             io.revtree.service;
-    exports io.revtree.internal.workflow.ledger to
-            io.revtree.reconciler;
     exports io.revtree.internal.workflow.proposal to
+            io.revtree.service;
+    exports io.revtree.internal.workflow.reconciler.call to
+            io.revtree.reconciler,
+            io.revtree.server,
+            io.revtree.service;
+    exports io.revtree.internal.workflow.reconciler.input to
+            io.revtree.reconciler;
+    exports io.revtree.internal.workflow.reconciler.ledger to
+            io.revtree.reconciler;
+    exports io.revtree.internal.workflow.reconciler.settings to
+            io.revtree.reconciler,
             io.revtree.service;
 
     // Codecs and utilities, which lead to no tree.

@@ -15,9 +15,9 @@ import io.revtree.internal.check.gate.ChangeHash;
 import io.revtree.internal.check.gate.RulesBySchema;
 import io.revtree.internal.proto.schema.TreeSchema;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.workflow.call.AgentSettings;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ final class CoreBridge implements Bridge {
             String pattern,
             String branch,
             Class<? extends Message> type,
-            RolloutPolicy policy,
+            InstanceOptions policy,
             @Nullable AgentSettings agents) {
         return root.parts().ledgers().register(name, pattern, branch, type, policy, agents);
     }

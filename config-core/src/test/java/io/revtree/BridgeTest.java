@@ -47,7 +47,7 @@ class BridgeTest {
     private static final Map<String, Set<String>> RECORDS = Map.of(
             "config-reconciler",
             Set.of(
-                    "Agenda",
+                    "LedgerSnapshot",
                     "AgentAssignment",
                     "AgentEdit",
                     "AgentSettings",
@@ -56,12 +56,12 @@ class BridgeTest {
                     "CallLimits",
                     "DeclaredReads",
                     "StatementCheck",
-                    "Sought",
+                    "AwaitedRequest",
                     "LeaseKeeper",
                     "Ledger",
                     "LedgerEdit",
                     "Read",
-                    "RolloutPolicy"),
+                    "InstanceOptions"),
             "config-service",
             Set.of(
                     "DeadlineProtos",

@@ -7,7 +7,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.history.index.SpanSizes;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.proposal.ProposalProtos;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;
@@ -76,7 +76,7 @@ class FirstUseTest {
                     Repository repository = new TreeOpener(store, TreeSettings.standard()).load(null);
                     RootParts.of(repository, SpanSizes.STANDARD)
                             .ledgers()
-                            .register("push", "/adapters/*", "main", Message.class, RolloutPolicy.STORED, null);
+                            .register("push", "/adapters/*", "main", Message.class, InstanceOptions.STORED, null);
                     repository.close();
                 },
                 root -> assertThat(root.reconcilers().status("push").paused()).isNull());

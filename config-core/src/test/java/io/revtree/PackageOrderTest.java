@@ -67,15 +67,17 @@ class PackageOrderTest {
             "io.revtree.internal.history.watch",
             "io.revtree.internal.workflow.records",
             "io.revtree.internal.workflow.lease",
-            "io.revtree.internal.workflow.call",
-            "io.revtree.internal.workflow.state",
-            "io.revtree.internal.workflow.plan",
-            "io.revtree.internal.workflow.rollout",
-            "io.revtree.internal.workflow.due",
-            "io.revtree.internal.workflow.device",
-            "io.revtree.internal.workflow.report",
-            "io.revtree.internal.workflow.carrier",
-            "io.revtree.internal.workflow.ledger",
+            "io.revtree.internal.workflow.reconciler.call",
+            "io.revtree.internal.workflow.reconciler.state",
+            "io.revtree.internal.workflow.reconciler.plan",
+            "io.revtree.internal.workflow.reconciler.input",
+            "io.revtree.internal.workflow.reconciler.settings",
+            "io.revtree.internal.workflow.reconciler.stored",
+            "io.revtree.internal.workflow.reconciler.due",
+            "io.revtree.internal.workflow.reconciler.device",
+            "io.revtree.internal.workflow.reconciler.report",
+            "io.revtree.internal.workflow.reconciler.rollout",
+            "io.revtree.internal.workflow.reconciler.ledger",
             "io.revtree.internal.workflow.apply",
             "io.revtree.internal.workflow.deadline",
             "io.revtree.internal.workflow.proposal",
@@ -139,7 +141,7 @@ class PackageOrderTest {
     private static String layer(JavaClass type) {
         if (type.getPackageName().equals("io.revtree.internal.bridge")) {
             boolean isAnswer = type.getName().matches(".*\\.(Reach|OwnTargets|FailureGroup)\\b.*");
-            return isAnswer ? "io.revtree.internal.workflow.report" : "front door";
+            return isAnswer ? "io.revtree.internal.workflow.reconciler.report" : "front door";
         }
         if (type.getName().startsWith("io.revtree.proposal.ProposalRecords")) {
             return "io.revtree.internal.workflow.proposal"; // its name is released

@@ -20,8 +20,8 @@ import io.revtree.UnknownCommitException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
@@ -166,7 +166,7 @@ class AlertRulesTest {
         }
         expect("reconciler_running{reconciler=\"push\"} 0.0", "RevtreeReconcilerNotRunning");
         Bridge.CORE
-                .register(worker, "push", "/adapters/*", "lab", Adapter.class, RolloutPolicy.STORED, null)
+                .register(worker, "push", "/adapters/*", "lab", Adapter.class, InstanceOptions.STORED, null)
                 .edit(
                         true,
                         edit -> edit.observations("", 1, path -> false)
@@ -191,7 +191,7 @@ class AlertRulesTest {
     private void haltARollout() {
         Bridge.CORE
                 .register(
-                        worker, "push", "/adapters/*", "lab", Adapter.class, RolloutPolicy.STORED.withWaves("1"), null)
+                        worker, "push", "/adapters/*", "lab", Adapter.class, InstanceOptions.STORED.withWaves("1"), null)
                 .edit(true, LedgerEdit::advanceRollouts);
         expect("reconciler_rollouts{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning");
 

@@ -12,8 +12,8 @@ import io.revtree.Keyring;
 import io.revtree.cli.CommandLineRun;
 import io.revtree.cli.CommandLineRun.Result;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.reconciler.PermanentFailure;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.RevtreeServer;
@@ -224,7 +224,7 @@ final class Stage implements AutoCloseable {
                             pattern,
                             root.name(),
                             Message.class,
-                            RolloutPolicy.STORED.withWaves(waves),
+                            InstanceOptions.STORED.withWaves(waves),
                             null)
                     .edit(true, LedgerEdit::advanceRollouts);
         }

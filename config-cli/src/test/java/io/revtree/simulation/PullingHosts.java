@@ -6,7 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.revtree.SecretException;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.service.agent.AgentService;
 import io.revtree.service.request.CallReport;

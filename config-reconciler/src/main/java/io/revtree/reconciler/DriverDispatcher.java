@@ -2,11 +2,11 @@ package io.revtree.reconciler;
 
 import io.revtree.ConfigRoot;
 import io.revtree.ReconcilerException;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
 import io.revtree.reconciler.Call.Outcome;
 import io.revtree.reconciler.internal.engine.Dispatcher;
 import io.revtree.reconciler.internal.engine.Engine;
@@ -85,7 +85,7 @@ final class DriverDispatcher implements Dispatcher {
     }
 
     @Override
-    public void follow(Agenda agenda, long tenure) {
+    public void follow(LedgerSnapshot agenda, long tenure) {
         if (queue == null) {
             queue = new DueQueue(tenure, ledger.clock(), settings.limits());
         }

@@ -1,9 +1,9 @@
 package io.revtree.reconciler;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.Agenda.Kind;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot.Kind;
 import io.revtree.reconciler.internal.engine.Ranking;
 import java.time.Clock;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class DueQueue {
 
     private Lane urgent = new Lane();
     private Lane ordinary = new Lane();
-    private @Nullable Agenda known;
+    private @Nullable LedgerSnapshot known;
 
     /** Creates an empty queue, once the records have the number of the tenure. */
     DueQueue(long tenure, Clock clock, CallLimits limits) {
@@ -56,8 +56,8 @@ final class DueQueue {
     }
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
-    void update(Agenda agenda) {
-        Agenda earlier = known;
+    void update(LedgerSnapshot agenda) {
+        LedgerSnapshot earlier = known;
         known = null;
         if (earlier == null) {
             urgent = new Lane();
@@ -100,7 +100,7 @@ final class DueQueue {
         /** The additions that wait for the removals up to their commits, since any of these may be of the same device. */
         private final Ranking additions = new Ranking();
 
-        private void set(String path, Agenda.@Nullable Entry entry) {
+        private void set(String path, LedgerSnapshot.@Nullable Entry entry) {
             if (entry != null && entry.kind() == Kind.ADDITION && removals.contains(path)) {
                 fresh.remove(path); // its node is back, and waits like any other
             }
@@ -144,7 +144,7 @@ final class DueQueue {
             }
         }
 
-        private void addFresh(String path, Agenda.Entry entry) {
+        private void addFresh(String path, LedgerSnapshot.Entry entry) {
             if (entry.isFree() && entry.kind() != Kind.ARRIVAL) {
                 (entry.kind() == Kind.ADDITION ? addedFreed : freed).add(path);
             }

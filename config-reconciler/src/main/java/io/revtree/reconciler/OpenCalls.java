@@ -1,7 +1,7 @@
 package io.revtree.reconciler;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;

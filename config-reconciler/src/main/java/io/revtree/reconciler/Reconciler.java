@@ -4,10 +4,10 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.NodePattern;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.call.AgentSettings;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.reconciler.internal.engine.Engine;
 import io.revtree.reconciler.internal.engine.ProgramDriver;
 import java.time.Duration;
@@ -149,7 +149,7 @@ public final class Reconciler implements AutoCloseable {
         private boolean isSealed;
         private boolean collectsGarbage = true;
         private ReconcilerSettings.@Nullable Observing<M> observing;
-        private RolloutPolicy policy = RolloutPolicy.STORED;
+        private InstanceOptions policy = InstanceOptions.STORED;
         private @Nullable WaveCheck waveCheck;
 
         private Builder(ConfigRoot root, String name, String pattern, Class<M> type) {
@@ -476,7 +476,7 @@ public final class Reconciler implements AutoCloseable {
             Ledger unused = register(policy, agents);
         }
 
-        private Ledger register(RolloutPolicy options, @Nullable AgentSettings agents) {
+        private Ledger register(InstanceOptions options, @Nullable AgentSettings agents) {
             Ledger ledger = Bridge.CORE.register(root, name, pattern, branch, type, options, agents);
             if (failuresMax == Long.MAX_VALUE && pattern.contains("*") && !ledger.hasWaves()) {
                 LOG.warn(

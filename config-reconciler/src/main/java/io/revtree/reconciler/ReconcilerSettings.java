@@ -1,7 +1,7 @@
 package io.revtree.reconciler;
 
 import com.google.protobuf.Message;
-import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

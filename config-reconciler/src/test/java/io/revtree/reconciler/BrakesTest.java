@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Campus;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
@@ -141,7 +141,7 @@ class BrakesTest extends Campuses {
     }
 
     private static Ledger register(ConfigRoot root, String waves) {
-        return register(root, RolloutPolicy.STORED.withWaves(waves));
+        return register(root, InstanceOptions.STORED.withWaves(waves));
     }
 
     private static List<String> paths(int targets) {

@@ -18,9 +18,9 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.util.thread.Retries;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Rollouts;
 import io.revtree.status.TargetStatus;
@@ -155,7 +155,7 @@ abstract class Campuses {
     }
 
     /** Returns the ledger of "push", for tests that begin and end its calls by hand. */
-    static Ledger register(ConfigRoot root, RolloutPolicy policy) {
+    static Ledger register(ConfigRoot root, InstanceOptions policy) {
         return Bridge.CORE.register(root, "push", SWITCHES, "main", Switch.class, policy, null);
     }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.call.DeclaredReads;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.settings.DeclaredReads;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.reconciler.Reconciler.OnDrift;
 import io.revtree.status.TargetStatus.State;
 import java.io.IOException;
@@ -81,7 +81,7 @@ class DriftTest extends Campuses {
     }
 
     private static Ledger registerProgram(ConfigRoot root, boolean isNative) {
-        RolloutPolicy policy = RolloutPolicy.STORED
+        InstanceOptions policy = InstanceOptions.STORED
                 .withProgram(new DeclaredReads(List.of(), false), List.of())
                 .withNativeForm(isNative);
         return register(root, policy);

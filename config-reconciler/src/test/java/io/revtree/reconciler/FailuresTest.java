@@ -3,7 +3,7 @@ package io.revtree.reconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
-import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.TargetStatus.State;
 import java.io.IOException;

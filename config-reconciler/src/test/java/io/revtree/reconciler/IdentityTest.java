@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
@@ -119,15 +119,15 @@ class IdentityTest extends Campuses {
     @Test
     void theIdentityIsStoredAndCoversEarlierCalls() {
         Run run = new Run(create(0), "none");
-        register(run.root, RolloutPolicy.STORED.withIdentity("none"));
+        register(run.root, InstanceOptions.STORED.withIdentity("none"));
         run.take("put a 1, all, replace a b, look");
         assertThat(status(run.root).options()).isNull();
 
-        register(run.root, RolloutPolicy.STORED.withIdentity("vlan"));
-        register(run.root, RolloutPolicy.STORED);
+        register(run.root, InstanceOptions.STORED.withIdentity("vlan"));
+        register(run.root, InstanceOptions.STORED);
         assertThat(status(run.root).options()).isEqualTo("--identity vlan");
         assertThat(run.finish()).isEqualTo("a>b b<a");
-        assertThatThrownBy(() -> register(run.root, RolloutPolicy.STORED.withIdentity("vlna")))
+        assertThatThrownBy(() -> register(run.root, InstanceOptions.STORED.withIdentity("vlna")))
                 .hasMessageContaining("vlna");
     }
 
@@ -172,7 +172,7 @@ class IdentityTest extends Campuses {
 
         Run(ConfigRoot root, String waves) {
             this.root = root;
-            this.ledger = register(root, RolloutPolicy.STORED.withWaves(waves).withIdentity("vlan"));
+            this.ledger = register(root, InstanceOptions.STORED.withWaves(waves).withIdentity("vlan"));
         }
 
         String anyStep(Random random) {

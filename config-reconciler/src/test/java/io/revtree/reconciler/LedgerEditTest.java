@@ -3,9 +3,9 @@ package io.revtree.reconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class LedgerEditTest extends Campuses {
 
     @Test
     void thePermitsOfLostCallsDoNotCarryANewChangePastItsCanary() {
-        Ledger ledger = register(root, RolloutPolicy.STORED.withWaves("1,100%"));
+        Ledger ledger = register(root, InstanceOptions.STORED.withWaves("1,100%"));
         applyWave(ledger);
         applyWave(ledger);
         setVlans(2);
@@ -51,7 +51,7 @@ class LedgerEditTest extends Campuses {
 
     @Test
     void aTargetThatIsGivenUpIsNewWhenItsNodeComesBack() {
-        Ledger ledger = register(root, RolloutPolicy.STORED);
+        Ledger ledger = register(root, InstanceOptions.STORED);
         applyWave(ledger);
         root.remove(path("s0"));
         List<Assignment> removals = begin(ledger, PATHS);
@@ -66,7 +66,7 @@ class LedgerEditTest extends Campuses {
     @Test
     void fiftyThousandCallsBeginOneCollectionBeforeTheHourIsOver() {
         List<Boolean> begins = new ArrayList<>();
-        register(root, RolloutPolicy.STORED).edit(false, edit -> {
+        register(root, InstanceOptions.STORED).edit(false, edit -> {
             for (int call = 1; call <= 50_001; call++) {
                 assertThat(edit.begin(List.of(path("s0")), HANG)).hasSize(1);
                 begins.add(edit.beginsCollection());

@@ -7,16 +7,16 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Site;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.call.AgentSettings;
-import io.revtree.internal.workflow.call.CallEnding;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.due.Read;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.AgentAssignment;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.call.CallEnding;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.AgentAssignment;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.TargetQuery;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
@@ -59,7 +59,7 @@ public final class LedgerScript implements LongFunction<List<String>> {
                     "/sites/*/switches/*",
                     "main",
                     Switch.class,
-                    RolloutPolicy.STORED,
+                    InstanceOptions.STORED,
                     hasAgents ? new AgentSettings(List.of(), false, false, LIMITS) : null);
             Run run =
                     new Run(root, ledger, hasAgents, new SplittableRandom(seed), new ArrayList<>(), new ArrayList<>());
@@ -82,7 +82,7 @@ public final class LedgerScript implements LongFunction<List<String>> {
                 if (kind < 10) {
                     commit(kind);
                 } else {
-                    Agenda unused = ledger.edit(true, edit -> {
+                    LedgerSnapshot unused = ledger.edit(true, edit -> {
                         edit(edit, kind);
                         edit.applyBrakes(LIMITS);
                     });

@@ -13,9 +13,9 @@ import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.TargetStatus;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
@@ -157,7 +157,7 @@ class MigrationsTest extends Campuses {
         create(1).close();
         ConfigRoot shell = shell();
         Ledger ledger =
-                Bridge.CORE.register(shell, "push", SWITCHES, "main", Message.class, RolloutPolicy.STORED, null);
+                Bridge.CORE.register(shell, "push", SWITCHES, "main", Message.class, InstanceOptions.STORED, null);
         List<Assignment> open = new ArrayList<>();
         ledger.edit(false, edit -> open.addAll(edit.begin(List.of(path("s0")), HANG)));
         assertThat(open.get(0).readWanted(null)).isNotNull();

@@ -10,9 +10,9 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.Deadline;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus.State;
@@ -359,7 +359,7 @@ class MovedTargetsTest extends Campuses {
     @CsvSource({"true, APPLIED", "false, DUE"})
     void aSecondRemovalRepeatsTheAdditionsSinceTheFirstUnlessTheNodeWasAppliedBetween(boolean succeeds, State earlier) {
         running.close();
-        Ledger ledger = register(root, RolloutPolicy.STORED);
+        Ledger ledger = register(root, InstanceOptions.STORED);
         commit(root, "-m");
         end(ledger, begin(ledger, "m"), false);
         setVlan(root, "a", 1);
@@ -385,7 +385,7 @@ class MovedTargetsTest extends Campuses {
     @CsvSource({"~m, m", "-m, -m", "m>a, a", "m>a a>b, b", "m>a +m, a m", "m>a a>m, m"})
     void aLateCallRepeatsTheTargetThatHasItsDeviceNow(String steps, String repeated) {
         running.close();
-        Ledger ledger = register(root, RolloutPolicy.STORED);
+        Ledger ledger = register(root, InstanceOptions.STORED);
         commit(root, "~m");
         List<Assignment> late = new ArrayList<>();
         ledger.edit(false, edit -> late.addAll(edit.begin(List.of(path("m")), Duration.ofMillis(1))));
@@ -408,7 +408,7 @@ class MovedTargetsTest extends Campuses {
     @Test
     void aDeviceThatComesBackIsSparedAlthoughAStrayNeedsItsPath() {
         running.close();
-        Ledger ledger = register(root, RolloutPolicy.STORED);
+        Ledger ledger = register(root, InstanceOptions.STORED);
         commit(root, "m>a");
         commit(root, "n>m");
         end(ledger, begin(ledger, "n"), true);
@@ -435,7 +435,7 @@ class MovedTargetsTest extends Campuses {
     @Test
     void aNodeThatReturnsToAQueuedRemovalWaitsForTheOtherRemovals() {
         running.close();
-        Ledger ledger = register(root, RolloutPolicy.STORED);
+        Ledger ledger = register(root, InstanceOptions.STORED);
         DueQueue queue = new DueQueue(1, ledger.clock(), Campuses.withBackoff(HANG, HANG));
         commit(root, "+a");
         ledger.edit(false, edit -> edit.begin(List.of(path("a")), HANG).forEach(edit::abandoned));

@@ -9,14 +9,14 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.object.ObjectReader;
-import io.revtree.internal.workflow.due.Read;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.Ledgers;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
-import io.revtree.internal.workflow.ledger.VisibleReconcilers;
-import io.revtree.internal.workflow.report.Progress;
+import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.ledger.VisibleReconcilers;
+import io.revtree.internal.workflow.reconciler.report.Progress;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ class ProgressTest extends Campuses {
 
     private final ConfigRoot root = create(3);
     private final Ledgers ledgers = ((VisibleReconcilers) root.reconcilers()).ledgers();
-    private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null);
+    private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class, InstanceOptions.STORED, null);
 
     @BeforeEach
     void applyAll() {

@@ -6,10 +6,10 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ class RandomMovesTest extends Campuses {
             this.root = root;
             this.branch = root.branch(SERVED, "main");
             this.ledger = Bridge.CORE.register(
-                    root, "push", SWITCHES, SERVED, Switch.class, RolloutPolicy.STORED.withWaves(waves), null);
+                    root, "push", SWITCHES, SERVED, Switch.class, InstanceOptions.STORED.withWaves(waves), null);
             this.wipesOnMove = wipesOnMove;
         }
 

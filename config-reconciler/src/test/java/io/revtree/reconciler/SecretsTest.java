@@ -14,9 +14,9 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Port;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.reconciler.internal.engine.ErrorText;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.BlobId;
@@ -221,7 +221,7 @@ class SecretsTest extends Campuses {
     void markingAFieldSealsTheStateOfACallThatFailsAfterwards() {
         createWith(Schema.of(Campus.getDefaultInstance()));
         ConfigRoot root = keyHolder();
-        Ledger ledger = register(root, RolloutPolicy.STORED);
+        Ledger ledger = register(root, InstanceOptions.STORED);
         List<Assignment> open = new ArrayList<>();
         ledger.edit(false, edit -> open.addAll(edit.begin(List.of(path("s0")), HANG)));
         assertThat(open.get(0).readWanted(null)).isNotNull();

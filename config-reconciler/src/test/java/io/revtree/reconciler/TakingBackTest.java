@@ -10,7 +10,7 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.TargetStatus.State;
@@ -204,7 +204,7 @@ class TakingBackTest extends Campuses {
 
     private void assertThatNoCallCanBegin(ConfigRoot root) {
         var unused = Bridge.CORE
-                .register(root, "push", SWITCHES, "main", Switch.class, RolloutPolicy.STORED, null)
+                .register(root, "push", SWITCHES, "main", Switch.class, InstanceOptions.STORED, null)
                 .edit(
                         false,
                         edit -> assertThat(edit.begin(List.of(path("s0")), HANG))

@@ -12,7 +12,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Retention;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.simulation.ServedFleet.FetchedCall;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.TargetQuery;

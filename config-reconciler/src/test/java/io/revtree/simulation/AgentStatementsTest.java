@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.simulation.ServedFleet.FetchedCall;

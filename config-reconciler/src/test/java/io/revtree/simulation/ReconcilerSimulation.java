@@ -9,7 +9,7 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.refs.RefProtos.Lease;
 import io.revtree.sample.LogicalDevice;
@@ -126,7 +126,7 @@ final class ReconcilerSimulation {
         Faults none = new Faults(scheduler, trace, new CurrentRates(FaultRates.NONE), process);
         ConfigRoot root = open(process, new SimulatedStore(state, scheduler, none));
         var unused = Bridge.CORE.register(
-                root, NAME, Network.PATTERN, root.name(), LogicalDevice.class, RolloutPolicy.STORED, null);
+                root, NAME, Network.PATTERN, root.name(), LogicalDevice.class, InstanceOptions.STORED, null);
         List<Device> devices = Network.DEVICES.stream()
                 .map(path -> new Device(path, plan.fences(), plan.timeout().toNanos(), scheduler))
                 .toList();

@@ -10,7 +10,7 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.proto.json.JsonCodec;
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.agent.AgentCall;
 import io.revtree.reconciler.internal.agent.AgentDispatcher;

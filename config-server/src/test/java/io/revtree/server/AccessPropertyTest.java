@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.revtree.Keyring;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.server.TwinClient.Answer;
 import io.revtree.server.http.Route;
 import io.revtree.server.oidc.CodeFlow;
@@ -206,7 +206,7 @@ class AccessPropertyTest {
                         "/sites/*",
                         "main",
                         Message.class,
-                        RolloutPolicy.STORED.withWaves("1"),
+                        InstanceOptions.STORED.withWaves("1"),
                         null)
                 .edit(true, LedgerEdit::advanceRollouts);
         Answer answer = twin.send(ADMIN, request);

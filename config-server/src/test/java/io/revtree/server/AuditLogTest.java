@@ -8,8 +8,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.server.login.AuditLog;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
@@ -121,7 +121,7 @@ class AuditLogTest {
                             "/devices/*",
                             "main",
                             Message.class,
-                            RolloutPolicy.STORED.withWaves("1"),
+                            InstanceOptions.STORED.withWaves("1"),
                             null)
                     .edit(true, LedgerEdit::advanceRollouts);
             GrpcClient ada = client.with("Authorization", admin);
@@ -144,7 +144,7 @@ class AuditLogTest {
             }
 
             Bridge.CORE
-                    .register(network.root, "push", "/devices/*", "main", Message.class, RolloutPolicy.STORED, null)
+                    .register(network.root, "push", "/devices/*", "main", Message.class, InstanceOptions.STORED, null)
                     .edit(true, edit -> edit.begin(List.of("/devices/olt-01"), Duration.ZERO));
             network.root.remove("/devices/olt-01");
             for (String token : List.of(anna, admin)) {

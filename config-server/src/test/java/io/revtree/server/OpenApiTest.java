@@ -11,8 +11,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.revtree.examples.access.Device;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.server.http.HttpResponses;
 import io.revtree.server.http.Route;
@@ -193,7 +193,7 @@ class OpenApiTest {
                         "/devices/*",
                         "main",
                         Device.class,
-                        RolloutPolicy.STORED.withWaves("1"),
+                        InstanceOptions.STORED.withWaves("1"),
                         null)
                 .edit(true, LedgerEdit::advanceRollouts);
     }

@@ -9,7 +9,7 @@ import io.revtree.cli.credentials.GivenToken;
 import io.revtree.cli.terminal.CommandEnd;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Output;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.client.AgentRoutes;
 import io.revtree.service.client.Credentials;

@@ -2,7 +2,7 @@ package io.revtree.cli.agent;
 
 import com.google.gson.JsonObject;
 import io.revtree.cli.terminal.CommandFault;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.reconciler.internal.engine.ProgramExit;
 import io.revtree.service.client.AgentRoutes;
 import io.revtree.service.request.CallRequest;

@@ -34,9 +34,9 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.pattern.PathPattern;
-import io.revtree.internal.workflow.call.AgentSettings;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.RolloutPolicy;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
 import java.lang.reflect.Constructor;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -180,7 +180,7 @@ public interface Bridge {
             String pattern,
             String branch,
             Class<? extends Message> type,
-            RolloutPolicy policy,
+            InstanceOptions policy,
             @Nullable AgentSettings agents);
 
     /** Returns the names of all reconcilers, by one call of the store. */

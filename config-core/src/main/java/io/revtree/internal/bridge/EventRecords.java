@@ -11,7 +11,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.workflow.deadline.Deadlines;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.internal.workflow.lease.LeaseRef;
-import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.internal.workflow.proposal.ProposalEntries;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.proposal.ProposalProtos;

@@ -2,7 +2,7 @@ package io.revtree.server.resource;
 
 import com.google.gson.JsonPrimitive;
 import io.revtree.internal.proto.json.JsonPart;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.server.http.Answer;
 import io.revtree.server.http.HttpCall;
 import io.revtree.server.http.HttpFault;

@@ -9,7 +9,7 @@ import io.revtree.LimitExceededException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.reconciler.internal.agent.AgentCall;
 import io.revtree.reconciler.internal.agent.AgentDispatcher;
 import io.revtree.reconciler.internal.agent.AgentReconcilers;

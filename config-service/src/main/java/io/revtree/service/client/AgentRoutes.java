@@ -2,7 +2,7 @@ package io.revtree.service.client;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.service.json.FaultReason;
 import io.revtree.service.request.CallRequest;
 import io.revtree.service.request.TimeText;

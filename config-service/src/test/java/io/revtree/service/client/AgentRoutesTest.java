@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.revtree.internal.workflow.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.service.request.CallRequest;
 import io.revtree.store.StoreUrl;
 import java.io.OutputStream;

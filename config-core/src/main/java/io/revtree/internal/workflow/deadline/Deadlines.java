@@ -12,7 +12,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.internal.workflow.records.Announcement;
 import io.revtree.internal.workflow.records.Workflow;
 import io.revtree.status.Confirmations;

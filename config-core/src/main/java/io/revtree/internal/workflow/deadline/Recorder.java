@@ -20,7 +20,7 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.history.index.HistoryIndex;
-import io.revtree.internal.workflow.ledger.Ledgers;
+import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;

@@ -5,15 +5,15 @@ import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.workflow.call.AgentSettings;
-import io.revtree.internal.workflow.call.CallEnding;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.AgentAssignment;
-import io.revtree.internal.workflow.ledger.AgentEdit;
-import io.revtree.internal.workflow.ledger.Assignment;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.call.CallEnding;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.AgentAssignment;
+import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.engine.Dispatcher;
 import io.revtree.reconciler.internal.engine.Engine;
@@ -147,7 +147,7 @@ public final class AgentDispatcher implements Dispatcher {
                         .test(edit));
     }
 
-    private Outcome timeOut(String path, Agenda.Entry call) {
+    private Outcome timeOut(String path, LedgerSnapshot.Entry call) {
         String error =
                 "the agent that fetched the last call has not reported within " + Deadline.text(call.openTimeout());
         return new Outcome(
@@ -223,7 +223,7 @@ public final class AgentDispatcher implements Dispatcher {
     }
 
     @Override
-    public void follow(Agenda agenda, long tenure) {
+    public void follow(LedgerSnapshot agenda, long tenure) {
         settings = agenda.agentSettings();
         schedule.update(agenda);
         attendance.update(agenda);

@@ -1,8 +1,8 @@
 package io.revtree.reconciler.internal.agent;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.call.CallLimits;
-import io.revtree.internal.workflow.ledger.Agenda;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.reconciler.internal.agent.WaitingRoom.Priority;
 import io.revtree.reconciler.internal.engine.Ranking;
 import io.revtree.reconciler.internal.engine.RateLimit;
@@ -27,7 +27,7 @@ final class AgentSchedule {
     private final long beganNanos = SystemCalls.nanoTime();
 
     /** The targets with an open call. */
-    private final Map<String, Agenda.Entry> open = new HashMap<>();
+    private final Map<String, LedgerSnapshot.Entry> open = new HashMap<>();
 
     /** The targets in a backoff. */
     private final Map<String, Priority> resting = new HashMap<>();
@@ -35,7 +35,7 @@ final class AgentSchedule {
     /** The targets of both kinds, by the end of their time. */
     private final Ranking ends = new Ranking();
 
-    private @Nullable Agenda known;
+    private @Nullable LedgerSnapshot known;
     private CallLimits limits;
     private RateLimit rate;
     private boolean retriesGoFirst;
@@ -48,8 +48,8 @@ final class AgentSchedule {
     }
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
-    void update(Agenda agenda) {
-        Agenda earlier = known;
+    void update(LedgerSnapshot agenda) {
+        LedgerSnapshot earlier = known;
         known = null;
         if (earlier == null) {
             room.withdrawAll();
@@ -65,8 +65,8 @@ final class AgentSchedule {
         known = agenda;
     }
 
-    private void set(String path, Agenda.@Nullable Entry entry) {
-        Agenda.Entry call = open.get(path);
+    private void set(String path, LedgerSnapshot.@Nullable Entry entry) {
+        LedgerSnapshot.Entry call = open.get(path);
         if (call != null && entry != null && call.openNumber() == entry.openNumber()) {
             return;
         }
@@ -92,7 +92,7 @@ final class AgentSchedule {
         }
     }
 
-    private static Priority priority(Agenda.Entry entry) {
+    private static Priority priority(LedgerSnapshot.Entry entry) {
         if (entry.isUrgent()) {
             return Priority.URGENT;
         }
@@ -100,9 +100,9 @@ final class AgentSchedule {
     }
 
     /** Offers the targets whose backoff is over, and returns the calls whose time is. */
-    Map<String, Agenda.Entry> passTime() {
+    Map<String, LedgerSnapshot.Entry> passTime() {
         long now = elapsed();
-        Map<String, Agenda.Entry> overdue = new LinkedHashMap<>();
+        Map<String, LedgerSnapshot.Entry> overdue = new LinkedHashMap<>();
         for (Ranking.Ranked end :
                 ends.ascending().takeWhile(each -> each.rank() <= now).toList()) {
             Priority priority = resting.remove(end.path());
@@ -142,7 +142,7 @@ final class AgentSchedule {
         return priority == Priority.RETRY
                 ? limits.retriesMax()
                         - (int) open.values().stream()
-                                .filter(Agenda.Entry::hasFailed)
+                                .filter(LedgerSnapshot.Entry::hasFailed)
                                 .count()
                 : limits.concurrency();
     }

@@ -1,11 +1,11 @@
 package io.revtree.reconciler.internal.agent;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.call.AgentSettings;
-import io.revtree.internal.workflow.call.AgentStatement;
-import io.revtree.internal.workflow.call.Sought;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.AgentEdit;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.call.AwaitedRequest;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ final class Attendance {
     private final Map<List<String>, Visit> patterns = new LinkedHashMap<>();
     private final NavigableSet<String> sought = new TreeSet<>();
     private Map<String, Sign> found = new LinkedHashMap<>();
-    private @Nullable Agenda known;
+    private @Nullable LedgerSnapshot known;
     private long recordNanos = SystemCalls.nanoTime() + RECORD_NANOS;
 
     /** After an outage of all servers, the agents need time to find this one. */
@@ -93,21 +93,21 @@ final class Attendance {
     }
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
-    void update(Agenda agenda) {
-        Agenda earlier = known;
+    void update(LedgerSnapshot agenda) {
+        LedgerSnapshot earlier = known;
         known = null;
-        Map<String, Sought> changes = new LinkedHashMap<>();
+        Map<String, AwaitedRequest> changes = new LinkedHashMap<>();
         agenda.soughtSince(earlier, changes::put);
         seek(changes, earlier == null);
         known = agenda;
     }
 
-    private synchronized void seek(Map<String, Sought> changes, boolean isAll) {
+    private synchronized void seek(Map<String, AwaitedRequest> changes, boolean isAll) {
         if (isAll) {
             sought.clear();
         }
         changes.forEach((path, sign) -> {
-            if (sign == Sought.NOTHING) {
+            if (sign == AwaitedRequest.NOTHING) {
                 sought.remove(path);
                 return;
             }
@@ -117,7 +117,7 @@ final class Attendance {
                             patterns.values().stream().filter(visit -> visit.agent.takes(path)))
                     .filter(this::isRecent)
                     .forEach(visit -> {
-                        if (sign == Sought.NEW_REQUEST) {
+                        if (sign == AwaitedRequest.NEW_REQUEST) {
                             room.leave(visit.agent); // a living agent asks again
                         } else {
                             found.putIfAbsent(path, new Sign(lastSeen(visit), false));

@@ -1,10 +1,10 @@
 package io.revtree.reconciler.internal.agent;
 
 import io.revtree.ConfigException;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.AgentEdit;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.StatementCheck;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.StatementCheck;
 import io.revtree.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +23,14 @@ final class PendingStatements {
     private final Ledger ledger;
     private final WaitingRoom room;
     private final Queue<Suspect> suspects = new LinkedBlockingQueue<>();
-    private volatile @Nullable Agenda known;
+    private volatile @Nullable LedgerSnapshot known;
 
     PendingStatements(Ledger ledger, WaitingRoom room) {
         this.ledger = ledger;
         this.room = room;
     }
 
-    void update(Agenda agenda) {
+    void update(LedgerSnapshot agenda) {
         known = agenda;
     }
 
@@ -40,7 +40,7 @@ final class PendingStatements {
         if (path == null) {
             return false;
         }
-        Agenda mirror = known;
+        LedgerSnapshot mirror = known;
         Suspect suspect = new Suspect(agent, path, hasTwin);
         return (mirror == null || find(mirror, suspect) != null) && suspects.add(suspect);
     }
@@ -51,7 +51,7 @@ final class PendingStatements {
 
     /** Returns the edits for the next transaction. */
     List<Consumer<AgentEdit>> takeEdits() {
-        Agenda mirror = known;
+        LedgerSnapshot mirror = known;
         List<Consumer<AgentEdit>> edits = new ArrayList<>();
         for (int left = suspects.size(); mirror != null && left > 0; left--) {
             Suspect next = suspects.remove();
@@ -65,7 +65,7 @@ final class PendingStatements {
     }
 
     /** A mirror that cannot be read must not fail the round that replaces it. */
-    private StatementCheck.@Nullable Finding find(Agenda mirror, Suspect suspect) {
+    private StatementCheck.@Nullable Finding find(LedgerSnapshot mirror, Suspect suspect) {
         try {
             return ledger.check(mirror, suspect.path, suspect.agent.statement, suspect.hasTwin);
         } catch (ConfigException | StoreException e) {

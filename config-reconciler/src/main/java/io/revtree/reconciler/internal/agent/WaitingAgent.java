@@ -2,8 +2,8 @@ package io.revtree.reconciler.internal.agent;
 
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
-import io.revtree.internal.workflow.call.AgentStatement;
-import io.revtree.internal.workflow.ledger.AgentEdit;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
+import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;

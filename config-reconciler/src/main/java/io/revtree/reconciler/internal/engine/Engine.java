@@ -10,11 +10,11 @@ import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.call.CallLimits;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.Ledger;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.WaveCheck;
 import java.time.Duration;
@@ -79,7 +79,7 @@ public final class Engine {
     private final WaveChecker checker;
 
     /** The state of the records that the dispatcher has taken over. */
-    private @Nullable Agenda known;
+    private @Nullable LedgerSnapshot known;
 
     private @Nullable Registration hints;
     private @Nullable String pause;
@@ -215,7 +215,7 @@ public final class Engine {
             return;
         }
         Round round = new Round(tenure, batch);
-        Agenda agenda;
+        LedgerSnapshot agenda;
         try {
             agenda = ledger.edit(savesCursor, round::edit);
         } catch (RuntimeException | Error e) {
@@ -234,7 +234,7 @@ public final class Engine {
         succeeded();
     }
 
-    private void follow(Agenda agenda, long tenure, long recordedLease) {
+    private void follow(LedgerSnapshot agenda, long tenure, long recordedLease) {
 
         known = null;
         if (tenure != 0 && recordedLease != tenure) {
@@ -253,7 +253,7 @@ public final class Engine {
         }
     }
 
-    private void logChanges(Agenda agenda, long tenure) {
+    private void logChanges(LedgerSnapshot agenda, long tenure) {
         if (tenure != claimed) {
             LOG.info("Reconciler {}: this instance holds the lease", ledger.name());
         }

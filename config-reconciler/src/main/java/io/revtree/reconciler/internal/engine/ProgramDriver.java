@@ -1,7 +1,7 @@
 package io.revtree.reconciler.internal.engine;
 
 import com.google.protobuf.Message;
-import io.revtree.internal.workflow.call.DeclaredReads;
+import io.revtree.internal.workflow.reconciler.settings.DeclaredReads;
 import io.revtree.reconciler.Driver;
 import io.revtree.reconciler.Target;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.revtree.FieldValue;
 import io.revtree.FoundNode;
 import io.revtree.PageRequest;
 import io.revtree.internal.bridge.WrappingView;
-import io.revtree.internal.workflow.due.Read;
+import io.revtree.internal.workflow.reconciler.input.Read;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

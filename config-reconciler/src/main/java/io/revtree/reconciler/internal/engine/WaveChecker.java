@@ -1,8 +1,8 @@
 package io.revtree.reconciler.internal.engine;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.ledger.Agenda;
-import io.revtree.internal.workflow.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
 import io.revtree.reconciler.WaveCheck;
 import io.revtree.status.Deadline;
 import java.time.Duration;
@@ -17,7 +17,7 @@ final class WaveChecker {
     private record Verdict(@Nullable String error) {}
 
     private record CheckRun(
-            Agenda.SoakedWave wave,
+            LedgerSnapshot.SoakedWave wave,
             Thread thread,
             long beganNanos,
             Duration timeout,
@@ -39,8 +39,8 @@ final class WaveChecker {
      *
      * @throws IllegalStateException if a wave waits and this instance has no check, so that it leaves the lease to another one
      */
-    void follow(Agenda agenda) {
-        Agenda.SoakedWave waiting = agenda.soakedWave();
+    void follow(LedgerSnapshot agenda) {
+        LedgerSnapshot.SoakedWave waiting = agenda.soakedWave();
         if (run != null && !run.wave.equals(waiting)) {
             abandon();
         }

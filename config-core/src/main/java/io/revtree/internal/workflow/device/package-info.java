@@ -1,5 +1,0 @@
-/** The passing of devices from one target to another: by moves in the tree, and by the field that identifies a device. */
-@NullMarked
-package io.revtree.internal.workflow.device;
-
-import org.jspecify.annotations.NullMarked;

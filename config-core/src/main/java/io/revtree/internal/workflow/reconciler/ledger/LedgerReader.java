@@ -1,0 +1,137 @@
+package io.revtree.internal.workflow.reconciler.ledger;
+
+import io.revtree.ConfigException;
+import io.revtree.CorruptObjectException;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.branch.SideBranch;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.internal.workflow.reconciler.report.LedgerReport;
+import io.revtree.internal.workflow.reconciler.report.OwnTargetIndex;
+import io.revtree.store.BlobId;
+import java.lang.ref.SoftReference;
+import java.time.Instant;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The reader of one reconciler's records for operators. It keeps its last report, since a page asks again and again. Thread-safe. */
+final class LedgerReader {
+
+    /** The holder of the lease, if it is alive, and when one last changed the lease. */
+    record Holder(@Nullable String instance, @Nullable Instant lastSeen) {}
+
+    /** A report, and all that it was computed from. */
+    private record Known(BlobId records, BlobId head, boolean isCopy, LedgerReport report) {}
+
+    private final Repository repository;
+    private final String name;
+    private final Ledgers ledgers;
+    private final SideBranch<LedgerRecords> side;
+    private final LeaseRef lease;
+
+    private volatile @Nullable Ledger ledger;
+    private volatile @Nullable Known known;
+    private SoftReference<@Nullable OwnTargetIndex> ownTargets = new SoftReference<>(null);
+
+    /** Prepares to read, without asking the store. */
+    LedgerReader(Repository repository, String name, Ledgers ledgers) {
+        this.repository = repository;
+        this.name = name;
+        this.ledgers = ledgers;
+        this.side = Ledger.sideBranch(repository, name);
+        this.lease = Ledger.lease(repository, name);
+    }
+
+    SideBranch<LedgerRecords> side() {
+        return side;
+    }
+
+    LeaseRef lease() {
+        return lease;
+    }
+
+    synchronized OwnTargetIndex ownTargets() {
+        OwnTargetIndex index = ownTargets.get();
+        if (index == null || index.isFull()) {
+            index = new OwnTargetIndex(repository);
+            ownTargets = new SoftReference<>(index);
+        }
+        return index;
+    }
+
+    /** Returns the ledger for the pattern and the branch that are recorded now. */
+    Ledger ledger() {
+        return ledger(registered(side.read()));
+    }
+
+    /** Returns whether the records can be read, and are those of a reconciler for agents. */
+    boolean hasAgents() {
+        try {
+            return ledger().subject().hasAgents();
+        } catch (ConfigException e) {
+            return false;
+        }
+    }
+
+    /** Answers a question from the newest records and the newest head. */
+    <T> T ask(BiFunction<LedgerReport, Holder, T> question) {
+        return side.read(stored -> {
+            try {
+                LedgerRecords records = registered(stored);
+                LeaseRef.Sighting seen = lease.read();
+                Holder holder =
+                        seen == null ? new Holder(null, null) : new Holder(lease.livingHolder(seen), seen.lastChange());
+                return question.apply(report(records, seen == null), holder);
+            } catch (CorruptObjectException e) {
+                known = null;
+                throw e;
+            }
+        });
+    }
+
+    private LedgerRecords registered(@Nullable LedgerRecords records) {
+        if (records == null || !records.isRegistered()) {
+            throw ledgers.unknown(name);
+        }
+        return records;
+    }
+
+    private Ledger ledger(LedgerRecords records) {
+        Ledger same = ledger;
+        LedgerSubject subject = LedgerSubject.of(records);
+        if (same == null || !same.subject().equals(subject)) {
+            same = ledgers.ledger(name, subject);
+            ledger = same;
+        }
+        return same;
+    }
+
+    private LedgerReport report(LedgerRecords records, boolean isCopy) {
+        Ledger of = ledger(records);
+        try {
+            BranchHead head = of.refresh();
+            Known last = known;
+            if (last != null
+                    && last.records.equals(records.storedId())
+                    && last.head.equals(head.commit().id())
+                    && last.report.isComplete()
+                    && last.report.isValidAt(of.clock().instant())
+                    && last.isCopy == isCopy) {
+                return last.report;
+            }
+            if (isCopy) {
+                records.markAsCopy(repository.now());
+            }
+            CommitState state = of.compare(records, head).head();
+            LedgerReport report = new LedgerReport(name, records, records.clock(repository.now()), state, null);
+            known = new Known(records.storedId(), state.commit().id(), isCopy, report);
+            return report;
+        } catch (CorruptObjectException e) {
+            throw e;
+        } catch (ConfigException e) {
+            return new LedgerReport(name, records, records.clock(repository.now()), null, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.revtree.internal.workflow.reconciler.ledger;
+
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.ledger.LedgerProtos.HeaderOrBuilder;
+
+/**
+ * The facts of a reconciler that never change. LedgerRecords with other ones belong to another reconciler of the same name.
+ *
+ * @param agentsSince the time at which it was registered for agents; 0 if its instances have a driver
+ */
+record LedgerSubject(String pattern, String branch, long agentsSince) {
+
+    static LedgerSubject of(LedgerRecords records) {
+        HeaderOrBuilder header = records.header();
+        return new LedgerSubject(
+                header.getPattern(), header.getBranch(), header.getAgents().getRegistered());
+    }
+
+    boolean hasAgents() {
+        return agentsSince != 0;
+    }
+
+    /** Throws {@link ReconcilerException} unless some records have this subject. */
+    void checkIsOf(String name, LedgerRecords records) {
+        LedgerSubject stored = of(records);
+        if (!records.isRegistered()) {
+            throw forgotten(name);
+        } else if (!stored.pattern.equals(pattern) || !stored.branch.equals(branch)) {
+            throw taken(
+                    name,
+                    "has the pattern " + stored.pattern + " on the branch " + stored.branch + ", not " + pattern
+                            + " on " + branch);
+        } else if (stored.hasAgents() != hasAgents()) {
+            throw taken(
+                    name,
+                    stored.hasAgents()
+                            ? "is run by the servers, for agents"
+                            : "has a driver of its own, and no agents");
+        } else if (stored.agentsSince != agentsSince) {
+            throw forgotten(name);
+        }
+    }
+
+    static ReconcilerException forgotten(String name) {
+        return new ReconcilerException(FaultKind.NOT_FOUND, "the reconciler " + name + " was forgotten");
+    }
+
+    private static ReconcilerException taken(String name, String difference) {
+        return new ReconcilerException(
+                FaultKind.CONFLICT,
+                "the reconciler " + name + " " + difference
+                        + "; choose another name, or delete its records with revtree reconcile --forget " + name);
+    }
+}

@@ -1,0 +1,156 @@
+package io.revtree.internal.workflow.reconciler.ledger;
+
+import io.revtree.CommitId;
+import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
+import io.revtree.FaultKind;
+import io.revtree.InvalidPathException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.workflow.reconciler.device.Handovers;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.due.CommitStep;
+import io.revtree.internal.workflow.reconciler.due.Timeline;
+import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
+import io.revtree.internal.workflow.reconciler.plan.Planner;
+import io.revtree.internal.workflow.reconciler.report.LedgerReport;
+import io.revtree.internal.workflow.reconciler.report.RolloutReport;
+import io.revtree.internal.workflow.reconciler.stored.WaveClock;
+import io.revtree.internal.workflow.reconciler.state.CallPermit;
+import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.status.FreedTargets;
+import io.revtree.status.Rollout;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** One request of an admin to the roll-outs of a reconciler. Its transaction may run again on a state that has its edit already. */
+final class RolloutSteering {
+
+    private static final int COMMITS_LISTED_MAX = 20;
+    private static final int COMMITS_SEARCHED_MAX = 1_000;
+
+    private final Ledger ledger;
+    private boolean hasRun;
+
+    RolloutSteering(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    void pass(long number, int wave) {
+        LedgerSnapshot unused = edit((edit, planner) -> {
+            boolean isPresent = open(edit).stream().anyMatch(each -> each.number() == number && each.wave() == wave);
+            if (isPresent && planner.skip(number)) {
+                edit.rollouts().ifPresent(RolloutEdit::openWave);
+            } else if (!hasRun) {
+                throw refusal(
+                        isPresent
+                                ? "has not begun wave " + wave + " of roll-out " + number + "; revtree status "
+                                        + ledger.name() + " --pending shows what its targets wait for"
+                                : "has no roll-out " + number + " that is in wave " + wave + "; revtree rollout "
+                                        + ledger.name() + " shows the open ones");
+            }
+        });
+    }
+
+    private List<Rollout> open(LedgerEdit edit) {
+        return new RolloutReport(ledger.name(), edit.records(), edit.settled()).open();
+    }
+
+    void stop(String author) {
+        LedgerSnapshot unused = edit((edit, planner) -> {
+            // The commits that wait for a first wave stop too.
+            planner.beginBatches(
+                    0,
+                    edit.records().rolloutState().staged().stream()
+                            .filter(carrier -> !carrier.isAbsent())
+                            .map(RolloutTarget::path)
+                            .toList(),
+                    change -> true);
+            List<Rollout> open = open(edit);
+            if (open.isEmpty()) {
+                throw refusal("has no open roll-out; revtree pause " + ledger.name() + " stops all calls");
+            }
+            open.forEach(rollout -> planner.stop(rollout.number(), "stopped by " + author));
+        });
+    }
+
+    FreedTargets free(String path) {
+        if (path.isBlank()) { // as from an unset variable of a script
+            throw new InvalidPathException(path, "the path is empty; write / to free all targets");
+        }
+        Map<String, Long> dueSince = new HashMap<>();
+        LedgerSnapshot after = edit((edit, planner) -> {
+            LedgerRecords records = edit.records();
+            String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
+            if (place.equals("/")) {
+                free(edit, planner, place, dueSince);
+                List.copyOf(records.rolloutState().carriers.keySet()).forEach(planner::free);
+                planner.endHalts();
+            } else if (records.targetsAt(place, "", false, 1).isEmpty()) {
+                throw LedgerReport.notATarget(ledger.name(), records, place);
+            } else {
+                free(edit, planner, place, dueSince);
+            }
+        });
+        return withCommits(dueSince, after);
+    }
+
+    /** A canary stays in its wave, unless it has a newer state to get or its agent has not fetched the call. */
+    private static void free(LedgerEdit edit, Planner planner, String place, Map<String, Long> dueSince) {
+        LedgerRecords records = edit.records();
+        WaveClock clock = edit.settled();
+        for (String target : records.targetsAt(place, "", true, Long.MAX_VALUE)) {
+            TargetState row = records.state(target);
+            boolean waits = records.isHeld(row, clock)
+                    || (!row.permit().isFree() && records.isAbsent(row))
+                    || (records.hasAgents() && row.permit() == CallPermit.ADMITTED);
+            if (waits || row.isRunning()) {
+                Handovers.connected(records, target).forEach(each -> planner.free(each.path()));
+            }
+            if (waits) {
+                dueSince.put(target, row.since());
+            }
+        }
+    }
+
+    private FreedTargets withCommits(Map<String, Long> dueSince, LedgerSnapshot agenda) {
+        Timeline timeline = new Timeline(ledger.repository(), agenda.head());
+        long oldest = dueSince.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+        long next = agenda.head().commit().sequence();
+        long end = Math.max(Math.max(1, oldest), next - COMMITS_SEARCHED_MAX);
+        List<CommitId> commits = new ArrayList<>();
+        try {
+            for (; next >= end && commits.size() < COMMITS_LISTED_MAX; next--) {
+                CommitStep step = timeline.stepTo(next);
+                if (step == null) {
+                    break;
+                }
+                if (step.affected(agenda.records()).stream()
+                        .anyMatch(path -> dueSince.getOrDefault(path, Long.MAX_VALUE) <= step.sequence())) {
+                    commits.add(new CommitId(step.after().commit().id()));
+                }
+            }
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            // The targets are free all the same, and the answer says that the list is not complete.
+        }
+        return new FreedTargets(dueSince.size(), List.copyOf(commits), next < oldest);
+    }
+
+    private LedgerSnapshot edit(BiConsumer<LedgerEdit, Planner> edits) {
+        return ledger.edit(false, edit -> {
+            edits.accept(
+                    edit,
+                    edit.carriers()
+                            .orElseThrow(() -> refusal("has no waves; start it with --waves"))
+                            .planner());
+            hasRun = true;
+        });
+    }
+
+    private ReconcilerException refusal(String problem) {
+        return new ReconcilerException(FaultKind.CONFLICT, "the reconciler " + ledger.name() + " " + problem);
+    }
+}

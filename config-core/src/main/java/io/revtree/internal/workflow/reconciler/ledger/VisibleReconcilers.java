@@ -1,0 +1,229 @@
+package io.revtree.internal.workflow.reconciler.ledger;
+
+import io.revtree.Commit;
+import io.revtree.CommitId;
+import io.revtree.ConfigException;
+import io.revtree.CorruptObjectException;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.bridge.FailureGroup;
+import io.revtree.internal.bridge.OwnTargets;
+import io.revtree.internal.bridge.Reach;
+import io.revtree.internal.check.gate.Candidate;
+import io.revtree.internal.check.gate.CommitInfo;
+import io.revtree.internal.commit.branch.BranchHead;
+import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.history.log.VisibleCommits;
+import io.revtree.internal.tree.node.NodeSet;
+import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.report.LedgerReport;
+import io.revtree.internal.workflow.reconciler.report.ReachedTargets;
+import io.revtree.internal.workflow.reconciler.report.RolloutReport;
+import io.revtree.internal.workflow.reconciler.state.TargetEvent;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.status.Arrival;
+import io.revtree.status.FreedTargets;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.TargetQuery;
+import io.revtree.status.TargetStatus;
+import io.revtree.status.Unsent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The reconcilers of an open tree as one caller sees and steers them: the status, and the requests of an operator. Thread-safe.
+ *
+ * @param visible the nodes that exist as targets for the caller
+ */
+public record VisibleReconcilers(Repository repository, Branches branches, Ledgers ledgers, NodeSet visible)
+        implements Reconcilers {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.Ledgers");
+
+    @Override
+    public List<ReconcilerStatus> list() {
+        List<ReconcilerStatus> all = new ArrayList<>();
+        List<String> names = ledgers.names();
+        ledgers.retainReaders(names);
+        for (String name : names) {
+            try {
+                all.add(status(name));
+            } catch (ReconcilerException e) {
+                // It is being registered or forgotten.
+            } catch (CorruptObjectException e) {
+                String problem = "its records or its targets are damaged; run revtree verify"
+                        + (visible == NodeSet.ALL ? ": " + e.getMessage() : "");
+                all.add(new ReconcilerStatus(name, "", "", null, 0, 0, 0, 0, null, null, null, null, problem));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public List<String> halted() {
+        return ledgers.names().stream()
+                .filter(name -> ledgers.reader(name)
+                        .side()
+                        .read(stored -> stored != null
+                                && (stored.header().getDisputed() > 0 || RolloutReport.mayBeHalted(stored))))
+                .toList();
+    }
+
+    @Override
+    public ReconcilerStatus status(String name) {
+        return ledgers.reader(name)
+                .ask((report, holder) ->
+                        shown(report).status(holder.instance(), holder.lastSeen(), repository.writeProblem()));
+    }
+
+    @Override
+    public List<TargetStatus> targets(String name, TargetQuery query) {
+        return ledgers.reader(name).ask((report, holder) -> shown(report).targets(query, holder.instance() != null));
+    }
+
+    @Override
+    public @Nullable TargetStatus target(String name, String path) {
+        return ledgers.reader(name)
+                .ask((report, holder) -> Optional.ofNullable(shown(report).target(path, holder.instance() != null)))
+                .orElse(null);
+    }
+
+    @Override
+    public Unsent unsent(String name, String path) {
+        return ledgers.reader(name).ask((report, holder) -> shown(report).unsent(path));
+    }
+
+    @Override
+    public List<Arrival> arrivals(String name, List<String> revisions) {
+        LedgerReader reader = ledgers.reader(name);
+        // They are resolved first, so that the head of the report is not older.
+        List<CommitObject> commits = revisions.stream().map(repository::find).toList();
+        return reader.ask(
+                (report, holder) -> shown(report).arrivals(repository, commits, this::isShown, branches.deadlines()));
+    }
+
+    /** Returns the targets that commits have made due, as far as they are known. */
+    public Map<CommitId, OwnTargets> ownTargets(String name, List<CommitId> ids) {
+        LedgerReader reader = ledgers.reader(name);
+        List<CommitObject> commits =
+                ids.stream().map(id -> repository.find(id.toString())).toList();
+        return reader.ask((report, holder) ->
+                shown(report).ownTargets(repository, commits, reader.ownTargets(), branches.deadlines()));
+    }
+
+    /** Returns the largest groups of failures of each reconciler. */
+    public List<FailureGroup> failures() {
+        VisibleCommits commits = new VisibleCommits(visible);
+        List<FailureGroup> all = new ArrayList<>();
+        for (String name : ledgers.names()) {
+            try {
+                all.addAll(ledgers.reader(name)
+                        .ask((report, holder) ->
+                                shown(report).failures(repository, commit -> commits.of(repository, commit))));
+            } catch (ReconcilerException | CorruptObjectException e) {
+                LOG.debug("The reconciler {} is gone, or its status has a problem", name, e);
+            }
+        }
+        return all;
+    }
+
+    /** Returns the reach of a previewed commit with some moves, for each reconciler of its branch. */
+    public List<Reach> reach(Candidate commit, Map<String, String> moves) {
+        CommitObject head = branches.open(commit.branch()).head().commit();
+        List<Reach> all = new ArrayList<>();
+        for (String name : ledgers.names()) {
+            try {
+                ledgers.reader(name)
+                        .side()
+                        .read(stored -> Optional.ofNullable(stored)
+                                .filter(records -> records.header().getBranch().equals(commit.branch()))
+                                .map(records -> ReachedTargets.of(repository, head, commit)
+                                        .count(name, records, visible, moves)))
+                        .ifPresent(all::add);
+            } catch (ConfigException e) { // the commit does not need the records, so its dry run must not
+                LOG.debug("The targets of the reconciler {} cannot be counted", name, e);
+                all.add(new Reach(name, 0, 0, 0, 0, false, true));
+            }
+        }
+        return all;
+    }
+
+    /** Returns whether the caller sees any of a commit's change. */
+    private boolean isShown(CommitObject commit) {
+        Commit shown = new VisibleCommits(visible).of(repository, commit);
+        return !shown.equals(shown.withPlaceOnly());
+    }
+
+    @Override
+    public long retry(String name, String path) {
+        return new RetryRequests(ledgers.toCompare(name), visible).retry(path);
+    }
+
+    @Override
+    public long retryAll(String name) {
+        return new RetryRequests(ledgers.toCompare(name), visible).retryAll();
+    }
+
+    @Override
+    public long giveUp(String name, String path) {
+        return new RetryRequests(ledgers.toCompare(name), visible).giveUp(path);
+    }
+
+    @Override
+    public void pause(String name, String author) {
+        CommitInfo.checkAuthor(author);
+        ledgers.toEdit(name)
+                .commit(records ->
+                        records.header().setPause(Header.Pause.OPERATOR).setPausedBy(author));
+    }
+
+    @Override
+    public void resume(String name) {
+        ledgers.toEdit(name).commit(records -> {
+            Header.Pause pause = records.header().getPause();
+            if (pause == Header.Pause.NONE) {
+                return;
+            }
+            // Only the pause of their own brake has told the operator about the removals.
+            records.pending()
+                    .forEach(row -> records.put(row.after(new TargetEvent.Resumed(pause == Header.Pause.REMOVALS))));
+            records.header().clearPause().clearPausedBy();
+        });
+    }
+
+    @Override
+    public void passWave(String name, long rollout, int wave) {
+        new RolloutSteering(ledgers.toCompare(name)).pass(rollout, wave);
+    }
+
+    @Override
+    public void stopRollouts(String name, String author) {
+        CommitInfo.checkAuthor(author);
+        new RolloutSteering(ledgers.toCompare(name)).stop(author);
+    }
+
+    @Override
+    public FreedTargets free(String name, String path) {
+        return new RolloutSteering(ledgers.toCompare(name)).free(path);
+    }
+
+    @Override
+    public void forget(String name) {
+        ledgers.forget(name);
+    }
+
+    /** Returns a report without the targets that are hidden from the caller. */
+    private LedgerReport shown(LedgerReport report) {
+        return report.within(repository, visible, () -> {
+            BranchHead served = branches.open(repository.settings().branch()).head();
+            return new CommitState(repository, served.commit(), served.tree(), 0);
+        });
+    }
+}

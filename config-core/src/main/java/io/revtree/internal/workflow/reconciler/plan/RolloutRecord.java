@@ -1,0 +1,28 @@
+package io.revtree.internal.workflow.reconciler.plan;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The changes that were in no batch when the first one of their place entered a wave. Operators know it as a roll-out. Immutable.
+ *
+ * @param waves the waves in which some of its carriers have passed or failed
+ */
+public record RolloutRecord(long number, Start start, List<Tally> waves) {
+
+    /** The head of the branch and the time at which a batch begins. */
+    public record Start(ByteString commit, long time) {}
+
+    /** The verdicts of one wave, with its number among all waves of the reconciler. */
+    public record Tally(long wave, long passed, long failed, String ring) {}
+
+    RolloutRecord plus(Tally more) {
+        List<Tally> all = new ArrayList<>(waves);
+        Tally same = !all.isEmpty() && all.get(all.size() - 1).wave == more.wave
+                ? all.remove(all.size() - 1)
+                : new Tally(0, 0, 0, "");
+        all.add(new Tally(more.wave, same.passed + more.passed, same.failed + more.failed, more.ring));
+        return new RolloutRecord(number, start, all);
+    }
+}

@@ -1,0 +1,101 @@
+package io.revtree.internal.workflow.reconciler.report;
+
+import io.revtree.internal.commit.branch.DeadlineGuard;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.diff.ChangedFields;
+import io.revtree.internal.workflow.reconciler.due.CommitStep;
+import io.revtree.internal.workflow.reconciler.due.Timeline;
+import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.records.RecordIds;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The targets of a waiting commit that may never have received one of its values, because a later commit with a deadline has replaced it.
+ * The rollback of that commit brings the value back, so a later state does not stand for the waiting commit there. Immutable.
+ */
+final class CoveredTargets {
+    private final long sequence;
+
+    /** The sequence of the rollback that each target has to apply; {@link DeadlineGuard#UNDECIDED} until there is one. */
+    private final Map<String, Long> needed = new HashMap<>();
+
+    /**
+     * Finds the covered targets of one commit.
+     *
+     * @param rollbacks the answer of {@link DeadlineGuard#rollbacks}
+     */
+    CoveredTargets(
+            Repository repository,
+            LedgerRecords records,
+            Timeline timeline,
+            long sequence,
+            NavigableMap<Long, Long> rollbacks) {
+        this.sequence = sequence;
+        Map<Long, Long> later = rollbacks.tailMap(sequence, false);
+        CommitStep step = later.isEmpty() || !Objects.equals(rollbacks.get(sequence), DeadlineGuard.UNDECIDED)
+                ? null
+                : timeline.stepTo(sequence);
+        if (step == null) {
+            return;
+        }
+        Set<String> targets = step.madeDue(records, reader -> true);
+        ChangedFields values = changedBy(step);
+        later.forEach((at, rollback) -> {
+            CommitStep cover = timeline.stepTo(at);
+            if (cover == null || !changedBy(cover).overlaps(values)) {
+                return;
+            }
+            for (String path : cover.madeDue(records, reader -> true)) {
+                if (targets.contains(path) && !isAppliedBefore(repository, records.result(path), at)) {
+                    needed.merge(path, rollback, Math::max);
+                }
+            }
+        });
+    }
+
+    private static ChangedFields changedBy(CommitStep step) {
+        return new ChangedFields(step.before().tree(), step.after().tree());
+    }
+
+    /** Returns whether the last successful call had the waiting commit, and not yet a later one. */
+    private boolean isAppliedBefore(Repository repository, @Nullable Result last, long later) {
+        CommitObject applied = last == null || !last.hasApplied()
+                ? null
+                : repository.commits().find(RecordIds.id(last.getApplied().getCommit()));
+        return applied != null && applied.sequence() >= sequence && applied.sequence() < later;
+    }
+
+    /** Returns the targets that still lack a value, although their records alone do not show that they wait for the commit. */
+    List<String> waiting(LedgerRecords records) {
+        return needed.entrySet().stream()
+                .filter(target -> {
+                    TargetState row = records.pending(target.getKey());
+                    long since = row == null || row.isDrifted() ? DeadlineGuard.UNDECIDED : row.since();
+                    return sequence < since && since <= target.getValue();
+                })
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the progress of the commit, given the one that its other targets have made. */
+    Progress limit(Progress others, LedgerRecords records) {
+        List<String> waiting = waiting(records);
+        for (String path : waiting) {
+            TargetState row = records.pending(path);
+            if (row != null && row.trouble().refusedBefore() > Objects.requireNonNull(needed.get(path))) {
+                return new Progress(true, false, path, row.trouble().error());
+            }
+        }
+        return waiting.isEmpty() ? others : others.unapplied();
+    }
+}

@@ -1,0 +1,78 @@
+package io.revtree.internal.workflow.reconciler.report;
+
+import io.revtree.CorruptObjectException;
+import io.revtree.PrunedRevisionException;
+import io.revtree.internal.workflow.reconciler.due.CommitStep;
+import io.revtree.internal.workflow.reconciler.due.Timeline;
+import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
+import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.ledger.LedgerProtos.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The due targets that a caller cannot see, but without which a commit has not arrived. One that only lacks an earlier hidden change does
+ * not count: a dead device of one team must not fail the pipelines of all others. Not thread-safe.
+ */
+final class HiddenTargets {
+
+    private final LedgerRecords records;
+    private final VisibleTargets visible;
+    private final Timeline timeline;
+
+    /** The targets that may lack a change which the caller can see. */
+    private final List<TargetState> dependent = new ArrayList<>();
+
+    private final List<TargetState> others = new ArrayList<>();
+
+    HiddenTargets(LedgerRecords records, VisibleTargets visible, Timeline timeline) {
+        this.records = records;
+        this.visible = visible;
+        this.timeline = timeline;
+        if (!visible.isAll()) {
+            records.pending()
+                    .filter(row -> !row.isDrifted() && !visible.has(row.path()))
+                    .forEach(row -> (isDependent(row.path()) ? dependent : others).add(row));
+        }
+    }
+
+    /** The reads of a target are unknown until its first call has ended. */
+    private boolean isDependent(String path) {
+        Result last = records.result(path);
+        return last == null
+                || visible.hasPart(path)
+                || LedgerRecords.appliedReads(last).stream()
+                        .anyMatch(read ->
+                                visible.hasPart(new Read(read.getRead()).path().toString())
+                                        && !timeline.head().isSame(read));
+    }
+
+    /** Returns the targets that wait for the commit with a sequence. */
+    List<TargetState> waitingFor(long sequence) {
+        Predicate<TargetState> waits = row -> row.since() <= sequence;
+        Stream<TargetState> madeDue = others.stream().anyMatch(waits) ? madeDue(sequence) : Stream.empty();
+        return Stream.concat(dependent.stream(), madeDue).filter(waits).toList();
+    }
+
+    /** All targets count if the change of the commit cannot be read, or includes the schema. */
+    private Stream<TargetState> madeDue(long sequence) {
+        try {
+            CommitStep step = sequence == 0 ? null : timeline.stepTo(sequence);
+            if (step == null
+                    || !step.before()
+                            .commit()
+                            .schema()
+                            .equals(step.after().commit().schema())) {
+                return others.stream();
+            }
+            var paths = step.madeDue(records, reader -> true);
+            return others.stream().filter(row -> paths.contains(row.path()));
+        } catch (CorruptObjectException | PrunedRevisionException e) {
+            return others.stream();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.revtree.internal.workflow.reconciler.report;
+
+import io.revtree.ConfigPath;
+import io.revtree.DeadlineException;
+import io.revtree.FaultKind;
+import io.revtree.ReconcilerException;
+import io.revtree.internal.tree.walk.Moves;
+import io.revtree.internal.workflow.reconciler.due.CommitStep;
+import io.revtree.internal.workflow.reconciler.due.WaveField;
+import io.revtree.internal.workflow.reconciler.input.TargetPattern;
+import io.revtree.internal.workflow.reconciler.plan.Ring;
+import io.revtree.internal.workflow.reconciler.settings.CallWindow;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.WaveClock;
+import io.revtree.ledger.LedgerProtos.Policy;
+import io.revtree.status.Deadline;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The conditions that the waves of a reconciler set for moves and for commits with a deadline. Thread-safe.
+ *
+ * @param name that of the reconciler
+ */
+public record RolloutConditions(String name, LedgerRecords records) {
+
+    /** Refuses to move a held target, whose new path would have to share its wave. The records must be at the head. */
+    void admitMove(ConfigPath from, String vacated, WaveClock clock) {
+        if (records.targetsAt(vacated, "", true, Long.MAX_VALUE).stream()
+                .anyMatch(path -> records.isHeld(records.state(path), clock))) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    from + " cannot be moved while the reconciler " + name
+                            + " holds a target that would move; wait for its wave, or free it with revtree rollout "
+                            + name + " now PATH");
+        }
+    }
+
+    /** Refuses a deadline that a change would miss even if its calls and checks took no time, and no other roll-out were in its way. */
+    public void admitDeadline(CommitStep change, Duration within, Instant now) {
+        Policy policy = records.policy();
+        CallWindow window = CallWindow.parse(policy.getWindow());
+        Set<String> targets = change.madeDue(records, reader -> reader.getUntil() == 0);
+        int waves = policy.getSoak() == 0 ? 0 : waves(change, targets, policy);
+        Instant end = targets.isEmpty() ? now : window.nextOpen(now);
+        for (int i = 0; i < waves; i++) {
+            end = window.nextOpen(end).plus(policy.getSoak(), ChronoUnit.MICROS);
+        }
+        Duration needed = Duration.between(now, end);
+        if (needed.compareTo(within) >= 0) {
+            throw new DeadlineException(
+                    FaultKind.INVALID,
+                    "the reconciler " + name + " cannot confirm this commit within " + Deadline.text(within)
+                            + ": it needs more than " + Deadline.text(needed)
+                            + " for its waves, with a soak of " + WaveClock.text(policy.getSoak())
+                            + (policy.getWindow().isEmpty() ? "" : " and the window '" + policy.getWindow() + "'")
+                            + (needed.compareTo(Deadline.LONGEST) < 0
+                                    ? "; give a longer deadline"
+                                    : "; commit without a deadline, or when it needs less than 24h"));
+        }
+    }
+
+    private int waves(CommitStep change, Set<String> targets, Policy policy) {
+        WaveField field = new WaveField(
+                policy.getWaveBy(), TargetPattern.parse(records.header().getPattern()), change.after());
+        Map<ConfigPath, ConfigPath> moves = targets.stream().anyMatch(change::removes)
+                ? Moves.between(
+                        change.after().schema(),
+                        change.before().own().tree(),
+                        change.after().own().tree())
+                : Map.of();
+        List<String> paths = targets.stream()
+                .filter(path -> !records.state(path).hasError() && !records.isAbsent(records.state(path)))
+                .map(path -> Moves.follow(moves, ConfigPath.parse(path)).toString())
+                .distinct()
+                .toList();
+        Stream<Ring> rings = (policy.getWaveBy().isEmpty()
+                        ? paths.stream()
+                        : change.after().readingAhead(paths, records))
+                .map(path -> field.of(path, records));
+        return records.rules().sizes().forecast(0, rings).size();
+    }
+}

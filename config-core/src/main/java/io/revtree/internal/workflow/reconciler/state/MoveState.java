@@ -1,0 +1,44 @@
+package io.revtree.internal.workflow.reconciler.state;
+
+/** The part that a path has in the moves of devices. */
+public sealed interface MoveState {
+
+    record None() implements MoveState {}
+
+    /** The next call is a removal, even if the tree has another node here. Without a destination, it wipes the device. */
+    record Leaving(@Override String to) implements MoveState {}
+
+    /** The next call brings the device of another path, after the removal there. */
+    record Arriving(@Override String from) implements MoveState {}
+
+    /** One device leaves, and then another one arrives. */
+    record Swapping(@Override String to, @Override String from) implements MoveState {}
+
+    default boolean vacates() {
+        return this instanceof Leaving || this instanceof Swapping;
+    }
+
+    /** Returns the present path of the node that was here; empty for none. */
+    default String to() {
+        return "";
+    }
+
+    /** Returns the path that the present node had in its last call; empty for none. */
+    default String from() {
+        return "";
+    }
+
+    default MoveState leaving(String destination) {
+        return from().isEmpty() ? new Leaving(destination) : new Swapping(destination, from());
+    }
+
+    default MoveState withoutLeaving() {
+        return from().isEmpty() ? new None() : new Arriving(from());
+    }
+
+    /** Returns this state with another source, which is empty for none. */
+    default MoveState arriving(String source) {
+        MoveState next = source.isEmpty() ? new None() : new Arriving(source);
+        return vacates() ? next.leaving(to()) : next;
+    }
+}

@@ -1,0 +1,143 @@
+package io.revtree.internal.workflow.reconciler.stored;
+
+import io.revtree.internal.commit.branch.SideTable;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.call.AwaitedRequest;
+import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Presence;
+import io.revtree.internal.workflow.reconciler.input.TargetKeys;
+import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.ledger.LedgerProtos.Sighting;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The last signs of life of the agents, by target. A target without a row counts as present. Only reads are thread-safe. */
+public final class AgentTable {
+
+    private static final long ABSENCE_MICROS = TimeUnit.MICROSECONDS.convert(AgentSettings.ABSENCE);
+
+    private final SideTable<Sighting> rows;
+    private final Consumer<String> onChange;
+
+    /** @param onChange gets each target whose presence changes */
+    public AgentTable(Tree tree, Consumer<String> onChange) {
+        this.rows = new SideTable<>(tree, Header.SIGHTINGS_FIELD_NUMBER, Sighting.class);
+        this.onChange = onChange;
+    }
+
+    public SideTable<?> table() {
+        return rows;
+    }
+
+    public boolean has(String path) {
+        return rows.get(TargetKeys.key(path)) != null;
+    }
+
+    public Presence presence(String path) {
+        Sighting row = row(path);
+        return row.getIsAbsent() ? Presence.ABSENT : row.getReturned() == 0 ? Presence.PRESENT : Presence.SPORADIC;
+    }
+
+    public @Nullable Instant lastSeen(String path) {
+        long seen = row(path).getSeen();
+        return seen == 0 ? null : CommitObject.instant(seen);
+    }
+
+    public Stream<String> absent() {
+        return rows.all().filter(Sighting::getIsAbsent).map(AgentTable::path);
+    }
+
+    /** Returns the targets that are not absent yet, although their agents have been silent for long enough. */
+    public Stream<String> silent(long now) {
+        return rows.all()
+                .filter(row -> !row.getIsAbsent() && now - row.getSeen() >= ABSENCE_MICROS)
+                .map(AgentTable::path);
+    }
+
+    /** Passes on the targets that differ from an earlier table, each with the answer that the servers owe. */
+    public void changesSince(@Nullable AgentTable earlier, BiConsumer<String, AwaitedRequest> changes) {
+        rows.changesSince(earlier == null ? null : earlier.rows, (old, row) -> {
+            if (sought(old) != sought(row)) {
+                changes.accept(path(row == null ? Objects.requireNonNull(old) : row), sought(row));
+            }
+        });
+    }
+
+    private static AwaitedRequest sought(@Nullable Sighting row) {
+        if (row != null && row.getIsSummoned()) {
+            return AwaitedRequest.NEW_REQUEST;
+        }
+        return row != null && row.getIsAbsent() ? AwaitedRequest.ANY_REQUEST : AwaitedRequest.NOTHING;
+    }
+
+    /** Notes a request of an agent. An old one does not answer a summons, since a dead host leaves its connection open. */
+    public void seen(String path, long time, boolean isNew) {
+        Sighting old = row(path);
+        Sighting.Builder next = old.toBuilder().setSeen(Math.max(old.getSeen(), time));
+        if (isNew || !old.getIsSummoned()) {
+            long returned = old.getIsAbsent() && old.getSeen() != 0 ? time : old.getReturned();
+            next.clearIsSummoned().clearIsAbsent().setReturned(time - returned >= ABSENCE_MICROS ? 0 : returned);
+        }
+        put(path, next);
+    }
+
+    public void miss(String path) {
+        put(path, row(path).toBuilder().setIsAbsent(true));
+    }
+
+    public void summon(String path) {
+        put(path, row(path).toBuilder().setIsSummoned(true));
+    }
+
+    /** Notes that the calls of a target up to a number may have left no result. */
+    public void unrecorded(String path, long number) {
+        put(path, row(path).toBuilder().setUnrecorded(number));
+    }
+
+    /** Notes the highest number of a call at a retry; 0 once that retry is done. */
+    public void retried(String path, long number) {
+        put(path, row(path).toBuilder().setRetried(number));
+    }
+
+    /** Notes whether the agent that fetches a call will remember it, and what it does with it. */
+    public void fetched(String path, boolean isLasting, int effects) {
+        Sighting known = row(path);
+        if (known.getIsLasting() != isLasting || known.getEffects() != effects) {
+            put(path, known.toBuilder().setIsLasting(isLasting).setEffects(effects));
+        }
+    }
+
+    /** Lets the next call go to an agent that does less than that of the last one. */
+    public void forgetEffects(String path) {
+        fetched(path, row(path).getIsLasting(), 0);
+    }
+
+    public void remove(String path) {
+        rows.putUnchecked(TargetKeys.key(path), null);
+    }
+
+    private void put(String path, Sighting.Builder row) {
+        Presence before = presence(path);
+        String key = TargetKeys.key(path);
+        rows.putUnchecked(
+                key, row.setKey(key).setPath(TargetKeys.longPath(path)).build());
+        if (presence(path) != before) {
+            onChange.accept(path);
+        }
+    }
+
+    /** Returns the row of a target, or an empty one. */
+    public Sighting row(String path) {
+        return Objects.requireNonNullElse(rows.get(TargetKeys.key(path)), Sighting.getDefaultInstance());
+    }
+
+    private static String path(Sighting row) {
+        return TargetKeys.path(row.getKey(), row.getPath());
+    }
+}

@@ -1,0 +1,92 @@
+package io.revtree.internal.workflow.reconciler.plan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/** The judge of the promises of roll-outs with a first wave of one. It knows only the tree, the inputs of devices, and the ends of waves. */
+final class DeviceOracle {
+
+    private final Map<String, Map<String, String>> devices;
+    private final Map<String, Map<String, String>> tree;
+    private final ToIntFunction<String> rings;
+    private final int tolerance;
+    private final Set<List<Object>> received = new HashSet<>();
+    private final Map<String, String> groups = new HashMap<>();
+    private final Set<Integer> ringsOfWave = new HashSet<>();
+    private final Map<String, Set<String>> harmedInWave = new HashMap<>();
+
+    DeviceOracle(
+            Map<String, Map<String, String>> tree,
+            Map<String, Map<String, String>> devices,
+            ToIntFunction<String> rings,
+            int tolerance) {
+        this.tree = tree;
+        this.devices = devices;
+        this.rings = rings;
+        this.tolerance = tolerance;
+    }
+
+    /** Notes a commit. Its values for single hosts are one bad change, unless a good one in the same field can be their canary. */
+    void committed(long commit, Map<String, Map<String, String>> previous) {
+        Map<String, List<String>> changed = new HashMap<>();
+        tree.forEach((host, node) -> node.forEach((field, value) -> {
+            if (!value.equals(previous.getOrDefault(host, Map.of()).get(field))) {
+                changed.computeIfAbsent(field, first -> new ArrayList<>()).add(value);
+            }
+        }));
+        changed.forEach((field, values) -> {
+            boolean areAllBad = values.stream().allMatch(value -> value.startsWith("!"));
+            values.stream()
+                    .filter(value -> value.contains("/"))
+                    .forEach(value -> groups.put(field + value, areAllBad ? "the values of commit " + commit : value));
+        });
+    }
+
+    void belongsToScript(String field, String value, int script) {
+        groups.put(field + value, "the values of script " + script);
+    }
+
+    void waveEnded() {
+        ringsOfWave.clear();
+        harmedInWave.clear();
+    }
+
+    void receives(String host, Map<String, String> input) {
+        Map<String, String> old = devices.getOrDefault(host, Map.of());
+        received.add(List.of(host, old));
+        if (!received.contains(List.<Object>of(host, input))) {
+            ringsOfWave.add(rings.applyAsInt(host));
+            require(ringsOfWave.size() == 1, () -> "one wave has the rings " + ringsOfWave);
+        }
+        input.forEach((field, value) -> {
+            if (value.startsWith("!") && !value.equals(old.get(field)) && !ModelFleet.has(old, "!")) {
+                harms(host, field, groups.getOrDefault(field + value, value));
+            }
+        });
+    }
+
+    private void harms(String host, String field, String value) {
+        Set<String> inWave = harmedInWave.computeIfAbsent(field + value, first -> new HashSet<>());
+        inWave.add(host);
+        require(inWave.size() <= 1 + tolerance, () -> inWave + " get " + value + " in one wave");
+        // A host from which alone the tree has taken the value only waits for its correction.
+        List<String> others = devices.keySet().stream()
+                .filter(other -> value.equals(
+                                devices.getOrDefault(other, Map.of()).get(field))
+                        && value.equals(tree.getOrDefault(other, Map.of()).get(field)))
+                .toList();
+        require(others.size() <= tolerance, () -> host + " gets " + value + " beside " + others);
+    }
+
+    private static void require(boolean promise, Supplier<String> breach) {
+        if (!promise) {
+            throw new AssertionError(breach.get());
+        }
+    }
+}

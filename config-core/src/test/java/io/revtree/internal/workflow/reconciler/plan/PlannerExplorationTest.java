@@ -1,0 +1,123 @@
+package io.revtree.internal.workflow.reconciler.plan;
+
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.DEADLY;
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.HARMFUL;
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.REFUSED;
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.hosts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.revtree.Rounds;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** All short histories of four targets, and random long ones of a hundred. {@link DeviceOracle} judges each call. */
+class PlannerExplorationTest {
+
+    private record Event(String name, Consumer<ModelFleet> action) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private static final List<Event> EVENTS = List.of(
+            set(0, 4, "a", "1"),
+            set(0, 1, "b", "2"),
+            set(0, 1, "a", "3"),
+            set(2, 4, "a", HARMFUL),
+            set(0, 4, "b", REFUSED),
+            set(0, 4, "a", DEADLY),
+            set(0, 3, "b", HARMFUL + "/"),
+            new Event("remove", fleet -> fleet.commit(() -> fleet.tree.remove("h000"))),
+            new Event("revert", ModelFleet::revert),
+            new Event("retry", fleet -> fleet.retry(List.copyOf(fleet.tree.keySet()))),
+            new Event("off", fleet -> fleet.switchOff(hosts(0, 3))),
+            new Event("on", fleet -> fleet.switchOn(fleet.off)),
+            new Event("one call", fleet -> fleet.open(1)),
+            new Event("wave", ModelFleet::wave));
+
+    private static Event set(int from, int to, String field, String value) {
+        return new Event(
+                field + "=" + value + " for " + from + ".." + (to - 1),
+                fleet -> fleet.set(hosts(from, to), field, value));
+    }
+
+    /** The system property {@code revtree.plan.depth} sets the number of events. */
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "1, 1"})
+    void everyShortHistoryKeepsThePromises(int rings, int tolerance) {
+        int depth = Integer.getInteger("revtree.plan.depth", Rounds.of(16) > 1 ? 4 : 3);
+        LongStream.range(0, (long) Math.pow(EVENTS.size(), depth)).parallel().forEach(number -> {
+            List<Event> history = LongStream.iterate(number, rest -> rest / EVENTS.size())
+                    .limit(depth)
+                    .mapToObj(rest -> EVENTS.get((int) (rest % EVENTS.size())))
+                    .toList();
+            check(new ModelFleet(4, rings, "1,50%", tolerance, false), history, "history " + number);
+        });
+    }
+
+    @Test
+    void randomHistoriesKeepThePromises() {
+        long first = Long.getLong("revtree.seed", 1);
+        for (long seed = first; seed < first + Integer.getInteger("revtree.plan.seeds", Rounds.of(200)); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int size = seed % 2 == 0 ? 100 : 8;
+            ModelFleet fleet = new ModelFleet(
+                    size, 1 + random.nextInt(3), "1,10%,100%", random.nextInt(4) / 3, random.nextBoolean());
+            check(
+                    fleet,
+                    IntStream.range(0, 40)
+                            .mapToObj(step -> randomEvent(random, size, step))
+                            .toList(),
+                    "seed " + seed);
+        }
+    }
+
+    private static Event randomEvent(SplittableRandom random, int size, int step) {
+        int from = random.nextBoolean() ? 0 : random.nextInt(size);
+        int to = Math.min(size + 3, from + List.of(1, 1, 5, size).get(random.nextInt(4)));
+        String kind =
+                random.nextInt(4) > 0 ? "v" : List.of(REFUSED, HARMFUL, DEADLY).get(random.nextInt(3));
+        return switch (random.nextInt(18)) {
+            case 0, 1, 2, 3 ->
+                set(
+                        from,
+                        to,
+                        List.of("a", "b", "c").get(random.nextInt(3)),
+                        kind + step + (random.nextInt(3) == 0 ? "/" : "."));
+            case 4 -> new Event("correct", fleet -> fleet.correct(step % 2 == 0 ? "0" : "v" + step));
+            case 5 -> new Event("off " + from + ".." + (to - 1), fleet -> fleet.switchOff(hosts(from, to)));
+            case 6, 7, 8 -> new Event("wave", ModelFleet::wave);
+            case 9 ->
+                new Event(
+                        "script " + kind + " for " + from + ".." + (to - 1),
+                        fleet -> fleet.script(hosts(from, Math.min(to, from + 8)), "a", kind + step));
+            case 10 -> new Event("rescue", fleet -> fleet.set(fleet.with("!"), "a", step % 2 == 0 ? "0" : "v" + step));
+            default -> EVENTS.get(random.nextInt(7, EVENTS.size()));
+        };
+    }
+
+    /** After the history, the bad values are corrected and the hosts return. All must then catch up, and leave no state behind. */
+    private static void check(ModelFleet fleet, List<Event> history, String name) {
+        try {
+            history.forEach(event -> event.action.accept(fleet));
+            fleet.run();
+            fleet.correct("good");
+            fleet.switchOn(fleet.off);
+            fleet.run();
+            assertThat(fleet.behind()).isEmpty();
+            assertThat(List.of(
+                            fleet.state.carriers, fleet.state.halts, fleet.state.batches, fleet.state.proofs.cohorts()))
+                    .allMatch(Map::isEmpty);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(name + ": " + history + ": " + e.getMessage(), e);
+        }
+    }
+}
