@@ -29,6 +29,8 @@ module io.revtree {
             io.revtree.reconciler,
             io.revtree.server,
             io.revtree.service;
+    exports io.revtree.internal.workflow.reconciler.edit to
+            io.revtree.reconciler;
     exports io.revtree.internal.workflow.reconciler.input to
             io.revtree.reconciler;
     exports io.revtree.internal.workflow.reconciler.ledger to

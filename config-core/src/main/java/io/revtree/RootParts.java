@@ -10,7 +10,7 @@ import io.revtree.internal.history.index.SpanSizes;
 import io.revtree.internal.history.watch.BranchWatchers;
 import io.revtree.internal.workflow.apply.StoredFolders;
 import io.revtree.internal.workflow.deadline.Deadlines;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.edit.InstanceContext;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerWorkflow;
 import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.internal.workflow.records.Workflow;
@@ -38,7 +38,7 @@ record RootParts(
         BranchWatchers watches = new BranchWatchers(repository);
         ProposalRecords proposals = new ProposalRecords(
                 repository, (name, grace) -> RootBranches.delete(repository, branches, watches, name, grace));
-        Ledger.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
+        InstanceContext.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
         Ledgers ledgers = new Ledgers(repository, branches, views);
         StoredFolders folders = new StoredFolders(repository);
         // Deadlines come last, since their records copy the errors of reconcilers.

@@ -52,6 +52,7 @@ class BridgeTest {
                     "AgentEdit",
                     "AgentSettings",
                     "Assignment",
+"SoakedWave",
                     "CallEnding",
                     "CallLimits",
                     "DeclaredReads",

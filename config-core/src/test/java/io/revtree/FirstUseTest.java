@@ -7,7 +7,7 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.commit.repository.TreeOpener;
 import io.revtree.internal.commit.repository.TreeSettings;
 import io.revtree.internal.history.index.SpanSizes;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.proposal.ProposalProtos;
 import io.revtree.store.KvStore;
 import io.revtree.store.tck.FaultyStore;

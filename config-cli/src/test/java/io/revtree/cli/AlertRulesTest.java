@@ -20,8 +20,8 @@ import io.revtree.UnknownCommitException;
 import io.revtree.examples.access.Adapter;
 import io.revtree.examples.access.Network;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.metrics.DeadlineMetrics;
 import io.revtree.metrics.ReconcilerMetrics;
 import io.revtree.metrics.RevtreeMetrics;
@@ -169,8 +169,8 @@ class AlertRulesTest {
                 .register(worker, "push", "/adapters/*", "lab", Adapter.class, InstanceOptions.STORED, null)
                 .edit(
                         true,
-                        edit -> edit.observations("", 1, path -> false)
-                                .forEach(look -> edit.observed(look, "edited by hand", false)));
+                        edit -> edit.drift().observations("", 1, path -> false)
+                                .forEach(look -> edit.drift().observed(look, "edited by hand", false)));
         expect("reconciler_drifted{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning", "RevtreeTargetDrifted");
         change(lab);
         clock.add(Duration.ofHours(1));

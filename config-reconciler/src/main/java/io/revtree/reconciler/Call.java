@@ -4,8 +4,8 @@ import com.google.protobuf.Message;
 import io.revtree.CorruptObjectException;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.reconciler.internal.engine.AssignedTarget;
 import io.revtree.reconciler.internal.engine.ErrorText;
 import io.revtree.store.StoreUnavailableException;
@@ -115,7 +115,7 @@ final class Call {
             abandon();
         } else if (left <= 0 && interrupt(Phase.OVERDUE) && !isObservation()) {
             String error = timeOut() + ", and has not ended yet";
-            outcomes.accept(new Outcome(this, false, edit -> edit.overdue(assignment, error)));
+            outcomes.accept(new Outcome(this, false, edit -> edit.calls().overdue(assignment, error)));
         }
         return isRunning() ? Math.min(left, lease.nanosLeft()) : Long.MAX_VALUE;
     }
@@ -193,19 +193,19 @@ final class Call {
     }
 
     private Consumer<LedgerEdit> abandoned() {
-        return isObservation() ? edit -> {} : edit -> edit.abandoned(assignment);
+        return isObservation() ? edit -> {} : edit -> edit.calls().abandoned(assignment);
     }
 
     private Consumer<LedgerEdit> succeeded(@Nullable String drift) {
         ReconcilerSettings.Observing<?> observing = settings.observing();
         if (observing == null || !isObservation()) {
-            return edit -> edit.succeeded(assignment);
+            return edit -> edit.calls().succeeded(assignment);
         }
         String text = drift == null ? null : errors.of(drift);
         if (text != null) {
             LOG.warn("Reconciler {}: {} has drifted: {}", reconciler, path(), oneLine(text));
         }
-        return edit -> edit.observed(assignment, text, observing.response() == Reconciler.OnDrift.REPAIR);
+        return edit -> edit.drift().observed(assignment, text, observing.response() == Reconciler.OnDrift.REPAIR);
     }
 
     private Consumer<LedgerEdit> failed(String error, @Nullable Throwable fault) {
@@ -219,7 +219,7 @@ final class Call {
                 LOG.info("Reconciler {}: {} is absent: {}", reconciler, path(), oneLine(error));
             }
             Duration pause = settings.limits().backoffAfter(attempt);
-            return edit -> edit.unreached(assignment, error, pause);
+            return edit -> edit.calls().unreached(assignment, error, pause);
         }
         LOG.warn("Reconciler {}: attempt {} for {} failed: {}", reconciler, attempt, path(), oneLine(error));
         if (fault != null && LOG.isDebugEnabled()) {
@@ -231,7 +231,7 @@ final class Call {
         Duration backoff =
                 fault instanceof PermanentFailure ? null : settings.limits().backoffAfter(attempt);
         boolean isOfDevice = !(fault instanceof StoreUnavailableException || fault instanceof CorruptObjectException);
-        return edit -> edit.failed(assignment, error, backoff, isOfDevice);
+        return edit -> edit.calls().failed(assignment, error, backoff, isOfDevice);
     }
 
     /** Returns the words of a device for the log, where they must neither begin a line nor steer a terminal. */

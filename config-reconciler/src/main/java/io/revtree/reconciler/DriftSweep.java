@@ -1,7 +1,7 @@
 package io.revtree.reconciler;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

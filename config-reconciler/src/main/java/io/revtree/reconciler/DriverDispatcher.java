@@ -4,9 +4,9 @@ import io.revtree.ConfigRoot;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.reconciler.Call.Outcome;
 import io.revtree.reconciler.internal.engine.Dispatcher;
 import io.revtree.reconciler.internal.engine.Engine;
@@ -85,11 +85,11 @@ final class DriverDispatcher implements Dispatcher {
     }
 
     @Override
-    public void follow(LedgerSnapshot agenda, long tenure) {
+    public void follow(LedgerSnapshot snapshot, long tenure) {
         if (queue == null) {
             queue = new DueQueue(tenure, ledger.clock(), settings.limits());
         }
-        queue.update(agenda);
+        queue.update(snapshot);
     }
 
     @Override
@@ -172,13 +172,13 @@ final class DriverDispatcher implements Dispatcher {
         @Override
         public void beginCalls(LedgerEdit edit, boolean holdsLease) {
             Duration timeout = settings.limits().timeout();
-            begins = holdsLease && !edit.isPaused();
-            urgentRetries = holdsLease ? edit.begin(urgent.retries(), timeout) : List.of();
-            urgentFresh = holdsLease ? edit.begin(urgent.fresh(), timeout) : List.of();
-            retries = begins ? edit.begin(selected.retries(), timeout) : List.of();
-            fresh = begins ? edit.begin(selected.fresh(), timeout) : List.of();
+            begins = holdsLease && !edit.brakes().isPaused();
+            urgentRetries = holdsLease ? edit.calls().begin(urgent.retries(), timeout) : List.of();
+            urgentFresh = holdsLease ? edit.calls().begin(urgent.fresh(), timeout) : List.of();
+            retries = begins ? edit.calls().begin(selected.retries(), timeout) : List.of();
+            fresh = begins ? edit.calls().begin(selected.fresh(), timeout) : List.of();
             observations = begins && sweep != null && selected.observations() > 0
-                    ? edit.observations(sweep.position(), selected.observations(), calls::has)
+                    ? edit.drift().observations(sweep.position(), selected.observations(), calls::has)
                     : List.of();
         }
 

@@ -56,21 +56,21 @@ final class DueQueue {
     }
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
-    void update(LedgerSnapshot agenda) {
+    void update(LedgerSnapshot snapshot) {
         LedgerSnapshot earlier = known;
         known = null;
         if (earlier == null) {
             urgent = new Lane();
             ordinary = new Lane();
         }
-        agenda.changesSince(earlier, (path, entry) -> {
+        snapshot.changesSince(earlier, (path, entry) -> {
             boolean isUrgent = entry != null && entry.isUrgent();
             urgent.set(path, isUrgent ? entry : null);
             ordinary.set(path, isUrgent ? null : entry);
         });
         urgent.releaseAdditions();
         ordinary.releaseAdditions();
-        known = agenda;
+        known = snapshot;
     }
 
     private long elapsed() {

@@ -7,7 +7,7 @@ import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.reconciler.internal.engine.Engine;
 import io.revtree.reconciler.internal.engine.ProgramDriver;
 import java.time.Duration;

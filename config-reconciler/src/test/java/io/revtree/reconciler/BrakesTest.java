@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Campus;
 import io.revtree.internal.workflow.reconciler.settings.CallLimits;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;
 import io.revtree.store.StoreUnavailableException;
@@ -113,7 +113,7 @@ class BrakesTest extends Campuses {
             int targets, int removed, boolean isAllowed, @Nullable String warning) {
         ConfigRoot root = create(targets);
         Ledger ledger = register(root, "none");
-        ledger.edit(false, edit -> edit.begin(paths(targets), HANG).forEach(edit::succeeded));
+        ledger.edit(false, edit -> edit.calls().begin(paths(targets), HANG).forEach(edit.calls()::succeeded));
 
         remove(root, 0, removed);
 
@@ -132,9 +132,9 @@ class BrakesTest extends Campuses {
         Ledger ledger = register(create(5), waves);
         ledger.edit(false, edit -> {
             edit.advanceRollouts();
-            List<Assignment> calls = edit.begin(paths(5), HANG);
-            calls.subList(0, failing).forEach(call -> edit.failed(call, "failed", HANG, true));
-            calls.subList(failing, 5).forEach(edit::succeeded);
+            List<Assignment> calls = edit.calls().begin(paths(5), HANG);
+            calls.subList(0, failing).forEach(call -> edit.calls().failed(call, "failed", HANG, true));
+            calls.subList(failing, 5).forEach(edit.calls()::succeeded);
         });
 
         assertThat(warning(ledger, pauseAfter, false)).isEqualTo(warning);
@@ -152,8 +152,8 @@ class BrakesTest extends Campuses {
         var limits = new CallLimits(1, HANG, HANG, HANG, 1, pauseAfter, allowsMassRemoval, false);
         AtomicReference<@Nullable String> warning = new AtomicReference<>();
         ledger.edit(false, edit -> {
-            edit.applyBrakes(limits);
-            warning.set(edit.unbraked(limits));
+            edit.brakes().apply(limits);
+            warning.set(edit.brakes().warning(limits));
         });
         return warning.get();
     }

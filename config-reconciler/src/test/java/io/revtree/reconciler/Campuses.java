@@ -20,7 +20,7 @@ import io.revtree.internal.bridge.Reach;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Rollouts;
 import io.revtree.status.TargetStatus;

@@ -6,8 +6,8 @@ import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
 import io.revtree.internal.workflow.reconciler.settings.DeclaredReads;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.reconciler.Reconciler.OnDrift;
 import io.revtree.status.TargetStatus.State;
 import java.io.IOException;
@@ -70,8 +70,8 @@ class DriftTest extends Campuses {
         Ledger ledger = registerProgram(root, false);
         ledger.edit(false, edit -> {
             edit.repeatOutdatedCalls();
-            edit.begin(List.of(path("s0"), path("s1")), HANG).forEach(edit::succeeded);
-            edit.observed(edit.observations("", 1, path -> false).get(0), "has another VLAN", false);
+            edit.calls().begin(List.of(path("s0"), path("s1")), HANG).forEach(edit.calls()::succeeded);
+            edit.drift().observed(edit.drift().observations("", 1, path -> false).get(0), "has another VLAN", false);
         });
 
         registerProgram(root, true).edit(false, LedgerEdit::repeatOutdatedCalls);

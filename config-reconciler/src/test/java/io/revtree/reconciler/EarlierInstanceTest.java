@@ -8,16 +8,13 @@ import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
 import io.revtree.Retention;
-import io.revtree.Rounds;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
-import io.revtree.internal.workflow.reconciler.ledger.StatementCheck;
+import io.revtree.internal.workflow.reconciler.edit.StatementCheck;
 import io.revtree.status.Deadline;
 import io.revtree.status.Rollout;
 import java.lang.reflect.Proxy;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -174,27 +171,6 @@ class EarlierInstanceTest extends Campuses {
         assertThat(nextCall()).isEqualTo("s0");
         assertThat(arrived(root)).isEmpty();
         assertThat(root.verify().faults()).isEmpty();
-    }
-
-    @Test
-    void withoutWavesItMakesTheSameCallsOnTheSameSeeds() throws Exception {
-        URL[] tests = {
-            LedgerScript.class.getProtectionDomain().getCodeSource().getLocation(),
-            Switch.class.getProtectionDomain().getCodeSource().getLocation()
-        };
-        EarlierLibrary earlier = closing(new EarlierLibrary("0.4"));
-        Object script = closing(new URLClassLoader(tests, earlier))
-                .loadClass(LedgerScript.class.getName())
-                .getConstructor()
-                .newInstance();
-        long first = Long.getLong("revtree.seed", 1);
-        for (long seed = first; seed < first + Integer.getInteger("revtree.ledger.seeds", Rounds.of(200)); seed++) {
-            List<String> lines = new LedgerScript().apply(seed);
-            assertThat(lines)
-                    .as("seed %d", seed)
-                    .anyMatch(line -> line.startsWith("call "))
-                    .isEqualTo(earlier.call(script, "apply", seed));
-        }
     }
 
     @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ class IdentityTest extends Campuses {
         Run run = new Run(create(0), "none").take("put a 1, begin a");
         Assignment frozen = Objects.requireNonNull(run.open.remove("a"));
         assertThat(frozen.readWanted(null)).isNotNull();
-        run.take("all, replace a b, all").ledger.edit(false, edit -> edit.abandoned(frozen));
+        run.take("all, replace a b, all").ledger.edit(false, edit -> edit.calls().abandoned(frozen));
 
         assertThat(status(run.root, "b").state()).isEqualTo(TargetStatus.State.DUE);
     }
@@ -215,10 +215,10 @@ class IdentityTest extends Campuses {
                     case "look" -> ledger.edit(false, edit -> {});
                     case "retry" -> root.reconcilers().retryAll("push");
                     case "begin" -> begin(words[1]);
-                    case "end" -> end(words[1], LedgerEdit::succeeded);
+                    case "end" -> end(words[1], (edit, call) -> edit.calls().succeeded(call));
                     case "call" -> call(words[1]);
-                    case "fail" -> end(words[1], (edit, call) -> edit.failed(call, "failed", HANG, true));
-                    case "refuse" -> end(words[1], (edit, call) -> edit.failed(call, "refused", null, true));
+                    case "fail" -> end(words[1], (edit, call) -> edit.calls().failed(call, "failed", HANG, true));
+                    case "refuse" -> end(words[1], (edit, call) -> edit.calls().failed(call, "refused", null, true));
                     case "all" -> finish();
                     default -> throw new IllegalArgumentException(step);
                 }
@@ -264,14 +264,14 @@ class IdentityTest extends Campuses {
                 begin(name);
             }
             if (open.containsKey(name)) {
-                end(name, LedgerEdit::succeeded);
+                end(name, (edit, call) -> edit.calls().succeeded(call));
             }
         }
 
         private void begin(String name) {
             ledger.edit(false, edit -> {
                 edit.advanceRollouts();
-                edit.begin(List.of(path(name)), HANG).forEach(call -> open.put(name, call));
+                edit.calls().begin(List.of(path(name)), HANG).forEach(call -> open.put(name, call));
             });
             Assignment call = open.get(name);
             if (call == null) {

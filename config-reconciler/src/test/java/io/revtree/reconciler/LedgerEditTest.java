@@ -3,9 +3,9 @@ package io.revtree.reconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,14 +21,14 @@ class LedgerEditTest extends Campuses {
         List<Assignment> calls = new ArrayList<>();
         ledger.edit(false, edit -> {
             edit.advanceRollouts();
-            calls.addAll(edit.begin(paths, HANG));
+            calls.addAll(edit.calls().begin(paths, HANG));
         });
         return calls;
     }
 
     private static void applyWave(Ledger ledger) {
         List<Assignment> calls = begin(ledger, PATHS);
-        ledger.edit(false, edit -> calls.forEach(edit::succeeded));
+        ledger.edit(false, edit -> calls.forEach(edit.calls()::succeeded));
     }
 
     private void setVlans(int vlan) {
@@ -55,7 +55,7 @@ class LedgerEditTest extends Campuses {
         applyWave(ledger);
         root.remove(path("s0"));
         List<Assignment> removals = begin(ledger, PATHS);
-        ledger.edit(false, edit -> edit.failed(removals.get(0), "is gone", HANG, true));
+        ledger.edit(false, edit -> edit.calls().failed(removals.get(0), "is gone", HANG, true));
 
         assertThat(root.reconcilers().giveUp("push", path("s0"))).isOne();
         root.revert("main");
@@ -68,7 +68,7 @@ class LedgerEditTest extends Campuses {
         List<Boolean> begins = new ArrayList<>();
         register(root, InstanceOptions.STORED).edit(false, edit -> {
             for (int call = 1; call <= 50_001; call++) {
-                assertThat(edit.begin(List.of(path("s0")), HANG)).hasSize(1);
+                assertThat(edit.calls().begin(List.of(path("s0")), HANG)).hasSize(1);
                 begins.add(edit.beginsCollection());
             }
         });

@@ -13,9 +13,9 @@ import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.TargetStatus;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
@@ -159,12 +159,12 @@ class MigrationsTest extends Campuses {
         Ledger ledger =
                 Bridge.CORE.register(shell, "push", SWITCHES, "main", Message.class, InstanceOptions.STORED, null);
         List<Assignment> open = new ArrayList<>();
-        ledger.edit(false, edit -> open.addAll(edit.begin(List.of(path("s0")), HANG)));
+        ledger.edit(false, edit -> open.addAll(edit.calls().begin(List.of(path("s0")), HANG)));
         assertThat(open.get(0).readWanted(null)).isNotNull();
         shell.reconcilers().pause("push", "anna");
         shell.migrate(Migration.to(retyped("Switch", "vlan", FieldDescriptorProto.Type.TYPE_STRING)));
 
-        ledger.edit(false, edit -> open.forEach(edit::succeeded));
+        ledger.edit(false, edit -> open.forEach(edit.calls()::succeeded));
 
         shell.reconcilers().resume("push");
         shell.setField(path("s0"), "vlan", "7");

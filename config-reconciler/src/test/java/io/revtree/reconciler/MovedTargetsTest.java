@@ -10,9 +10,9 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.Deadline;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus.State;
@@ -388,7 +388,7 @@ class MovedTargetsTest extends Campuses {
         Ledger ledger = register(root, InstanceOptions.STORED);
         commit(root, "~m");
         List<Assignment> late = new ArrayList<>();
-        ledger.edit(false, edit -> late.addAll(edit.begin(List.of(path("m")), Duration.ofMillis(1))));
+        ledger.edit(false, edit -> late.addAll(edit.calls().begin(List.of(path("m")), Duration.ofMillis(1))));
         running = run(root);
         for (String step : steps.split(" ", -1)) {
             commit(root, step);
@@ -396,7 +396,7 @@ class MovedTargetsTest extends Campuses {
         }
         running.close();
 
-        ledger.edit(false, edit -> late.forEach(edit::abandoned));
+        ledger.edit(false, edit -> late.forEach(edit.calls()::abandoned));
 
         assertThat(root.reconcilers().targets("push", TargetQuery.PENDING))
                 .map(target ->
@@ -423,13 +423,13 @@ class MovedTargetsTest extends Campuses {
 
     private static Assignment begin(Ledger ledger, String name) {
         List<Assignment> begun = new ArrayList<>();
-        ledger.edit(false, edit -> begun.addAll(edit.begin(List.of(path(name)), HANG)));
+        ledger.edit(false, edit -> begun.addAll(edit.calls().begin(List.of(path(name)), HANG)));
         return begun.get(0);
     }
 
     private static void end(Ledger ledger, Assignment call, boolean succeeds) {
         var unused = call.readWanted(null);
-        ledger.edit(false, succeeds ? edit -> edit.succeeded(call) : edit -> edit.failed(call, "failed", HANG, true));
+        ledger.edit(false, succeeds ? edit -> edit.calls().succeeded(call) : edit -> edit.calls().failed(call, "failed", HANG, true));
     }
 
     @Test
@@ -438,7 +438,7 @@ class MovedTargetsTest extends Campuses {
         Ledger ledger = register(root, InstanceOptions.STORED);
         DueQueue queue = new DueQueue(1, ledger.clock(), Campuses.withBackoff(HANG, HANG));
         commit(root, "+a");
-        ledger.edit(false, edit -> edit.begin(List.of(path("a")), HANG).forEach(edit::abandoned));
+        ledger.edit(false, edit -> edit.calls().begin(List.of(path("a")), HANG).forEach(edit.calls()::abandoned));
         commit(root, "-a");
         commit(root, "-m");
         queue.update(ledger.edit(false, edit -> {}));

@@ -10,11 +10,11 @@ import io.revtree.campus.Switch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.object.ObjectReader;
 import io.revtree.internal.workflow.reconciler.input.Read;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.internal.workflow.reconciler.ledger.VisibleReconcilers;
 import io.revtree.internal.workflow.reconciler.report.Progress;
 import io.revtree.store.BlobId;
@@ -109,7 +109,7 @@ class ProgressTest extends Campuses {
         CommitObject first = vlan("s0", 3);
         CommitObject second = vlan("s1", 3);
 
-        edit(edit -> edit.succeeded(good));
+        edit(edit -> edit.calls().succeeded(good));
         refuse(bad);
 
         assertThat(progress(first)).isEqualTo(WAITING);
@@ -141,7 +141,7 @@ class ProgressTest extends Campuses {
         CommitObject commit = vlan("s0", 2);
         apply("s0");
 
-        edit(edit -> edit.observed(edit.observations("", 1, path -> false).get(0), "has the VLAN 7", false));
+        edit(edit -> edit.drift().observed(edit.drift().observations("", 1, path -> false).get(0), "has the VLAN 7", false));
 
         assertThat(status(root).drifted()).isEqualTo(1);
         assertThat(progress(commit)).isEqualTo(APPLIED);
@@ -152,7 +152,7 @@ class ProgressTest extends Campuses {
         CommitObject commit = mtu(9000);
         apply("s0", OFFICE);
         Assignment unreachable = begin("s1");
-        edit(edit -> edit.failed(unreachable, "no route", HANG, true));
+        edit(edit -> edit.calls().failed(unreachable, "no route", HANG, true));
         assertThat(progress(commit)).isEqualTo(WAITING);
 
         CommitObject later = mtu(9001);
@@ -252,7 +252,7 @@ class ProgressTest extends Campuses {
 
     private Assignment begin(String name, String... reads) {
         List<Assignment> begun = new ArrayList<>();
-        edit(edit -> begun.addAll(edit.begin(List.of(path(name)), HANG)));
+        edit(edit -> begun.addAll(edit.calls().begin(List.of(path(name)), HANG)));
         Assignment call = begun.get(0);
         var unused = call.readWanted(null);
         for (String read : reads) {
@@ -263,11 +263,11 @@ class ProgressTest extends Campuses {
 
     private void apply(String name, String... reads) {
         Assignment call = begin(name, reads);
-        edit(edit -> edit.succeeded(call));
+        edit(edit -> edit.calls().succeeded(call));
     }
 
     private void refuse(Assignment call) {
-        edit(edit -> edit.failed(call, "refused", null, true));
+        edit(edit -> edit.calls().failed(call, "refused", null, true));
     }
 
     private void edit(Consumer<LedgerEdit> edits) {

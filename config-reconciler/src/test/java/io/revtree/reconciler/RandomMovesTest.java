@@ -6,10 +6,10 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import java.util.ArrayList;
@@ -181,9 +181,9 @@ class RandomMovesTest extends Campuses {
                 case "replace" -> move(words[1], words[2], true);
                 case "look" -> ledger.edit(false, edit -> {});
                 case "begin" -> begin(words[1]);
-                case "end" -> end(words[1], LedgerEdit::succeeded);
-                case "fail" -> end(words[1], (edit, call) -> edit.failed(call, "failed", HANG, true));
-                case "refuse" -> end(words[1], (edit, call) -> edit.failed(call, "refused", null, true));
+                case "end" -> end(words[1], (edit, call) -> edit.calls().succeeded(call));
+                case "fail" -> end(words[1], (edit, call) -> edit.calls().failed(call, "failed", HANG, true));
+                case "refuse" -> end(words[1], (edit, call) -> edit.calls().failed(call, "refused", null, true));
                 case "copy" -> {
                     ledger.edit(false, edit -> edit.markAsCopy(0));
                     root.reconcilers().resume("push");
@@ -206,7 +206,7 @@ class RandomMovesTest extends Campuses {
                         .isLessThan(20);
                 root.reconcilers().retryAll("push");
                 NAMES.stream().filter(name -> !open.containsKey(name)).forEach(this::begin);
-                List.copyOf(open.keySet()).forEach(name -> end(name, LedgerEdit::succeeded));
+                List.copyOf(open.keySet()).forEach(name -> end(name, (edit, call) -> edit.calls().succeeded(call)));
             }
             assertThat(devices.values())
                     .as("%s: %s", label, steps)
@@ -232,7 +232,7 @@ class RandomMovesTest extends Campuses {
         private void begin(String name) {
             ledger.edit(false, edit -> {
                 edit.advanceRollouts();
-                edit.begin(List.of(path(name)), HANG).forEach(call -> open.put(name, call));
+                edit.calls().begin(List.of(path(name)), HANG).forEach(call -> open.put(name, call));
             });
         }
 

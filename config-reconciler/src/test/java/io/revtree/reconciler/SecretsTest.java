@@ -14,9 +14,9 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Port;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.reconciler.internal.engine.ErrorText;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.BlobId;
@@ -223,11 +223,11 @@ class SecretsTest extends Campuses {
         ConfigRoot root = keyHolder();
         Ledger ledger = register(root, InstanceOptions.STORED);
         List<Assignment> open = new ArrayList<>();
-        ledger.edit(false, edit -> open.addAll(edit.begin(List.of(path("s0")), HANG)));
+        ledger.edit(false, edit -> open.addAll(edit.calls().begin(List.of(path("s0")), HANG)));
         assertThat(open.get(0).readWanted(null)).isNotNull();
 
         upgrade();
-        ledger.edit(false, edit -> edit.failed(open.get(0), "refused", NEVER, true));
+        ledger.edit(false, edit -> edit.calls().failed(open.get(0), "refused", NEVER, true));
 
         assertThat(stored(root)).doesNotContain("hunter2");
     }

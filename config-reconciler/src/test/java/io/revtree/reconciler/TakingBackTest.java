@@ -10,7 +10,7 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Profile;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.Deadline;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.status.TargetStatus.State;
@@ -207,7 +207,7 @@ class TakingBackTest extends Campuses {
                 .register(root, "push", SWITCHES, "main", Switch.class, InstanceOptions.STORED, null)
                 .edit(
                         false,
-                        edit -> assertThat(edit.begin(List.of(path("s0")), HANG))
+                        edit -> assertThat(edit.calls().begin(List.of(path("s0")), HANG))
                                 .isEmpty());
         assertThat(status(root, "s0").state()).isEqualTo(State.DUE);
         assertThat(calls()).isEmpty();

@@ -9,7 +9,7 @@ import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.refs.RefProtos.Lease;
 import io.revtree.sample.LogicalDevice;

@@ -8,8 +8,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
 import io.revtree.internal.bridge.Bridge;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.server.login.AuditLog;
 import io.revtree.service.access.AccessPolicy;
 import io.revtree.service.access.Grant;
@@ -145,7 +145,7 @@ class AuditLogTest {
 
             Bridge.CORE
                     .register(network.root, "push", "/devices/*", "main", Message.class, InstanceOptions.STORED, null)
-                    .edit(true, edit -> edit.begin(List.of("/devices/olt-01"), Duration.ZERO));
+                    .edit(true, edit -> edit.calls().begin(List.of("/devices/olt-01"), Duration.ZERO));
             network.root.remove("/devices/olt-01");
             for (String token : List.of(anna, admin)) {
                 network.send(network.to("/v1/reconcilers/push/retry?path=/devices&give_up=true")

@@ -36,7 +36,7 @@ import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import java.lang.reflect.Constructor;
 import java.util.Collection;
 import java.util.HexFormat;

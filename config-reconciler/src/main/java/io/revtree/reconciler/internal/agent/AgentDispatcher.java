@@ -9,11 +9,11 @@ import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.call.CallEnding;
 import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
-import io.revtree.internal.workflow.reconciler.ledger.AgentAssignment;
-import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.AgentAssignment;
+import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.engine.Dispatcher;
 import io.revtree.reconciler.internal.engine.Engine;
@@ -112,10 +112,10 @@ public final class AgentDispatcher implements Dispatcher {
                         return true;
                     });
         }
-        boolean hasTwin = attendance.hasTwin(agent);
+        boolean hasSecondAgent = attendance.hasSecondAgent(agent);
         boolean isSought = attendance.asked(agent);
         boolean hasCall = room.enter(agent);
-        if (statements.asked(agent, hasTwin) || hasCall || isSought) {
+        if (statements.asked(agent, hasSecondAgent) || hasCall || isSought) {
             engine.wake();
         }
         if (isClosed) {
@@ -223,11 +223,11 @@ public final class AgentDispatcher implements Dispatcher {
     }
 
     @Override
-    public void follow(LedgerSnapshot agenda, long tenure) {
-        settings = agenda.agentSettings();
-        schedule.update(agenda);
-        attendance.update(agenda);
-        statements.update(agenda);
+    public void follow(LedgerSnapshot snapshot, long tenure) {
+        settings = snapshot.agentSettings();
+        schedule.update(snapshot);
+        attendance.update(snapshot);
+        statements.update(snapshot);
     }
 
     @Override

@@ -48,21 +48,21 @@ final class AgentSchedule {
     }
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
-    void update(LedgerSnapshot agenda) {
+    void update(LedgerSnapshot snapshot) {
         LedgerSnapshot earlier = known;
         known = null;
         if (earlier == null) {
             room.withdrawAll();
             ends.ascending().toList().forEach(each -> set(each.path(), null));
         }
-        rate.take(earlier == null ? 0 : agenda.ratedSince(earlier));
-        if (!agenda.agentSettings().limits().equals(limits)) {
-            limits = agenda.agentSettings().limits();
+        rate.take(earlier == null ? 0 : snapshot.ratedSince(earlier));
+        if (!snapshot.agentSettings().limits().equals(limits)) {
+            limits = snapshot.agentSettings().limits();
             rate = new RateLimit(limits.callsPerSecond());
         }
 
-        agenda.changesSince(earlier, this::set);
-        known = agenda;
+        snapshot.changesSince(earlier, this::set);
+        known = snapshot;
     }
 
     private void set(String path, LedgerSnapshot.@Nullable Entry entry) {

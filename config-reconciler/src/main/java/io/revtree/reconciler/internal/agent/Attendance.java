@@ -5,7 +5,7 @@ import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.call.AwaitedRequest;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
-import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
+import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,7 @@ final class Attendance {
      * Returns whether a request that is not noted yet proves two agents for its target: its process has asked before and after another
      * one. A restart looks the same until the first process asks again, since a dead host leaves its connection open.
      */
-    synchronized boolean hasTwin(WaitingAgent agent) {
+    synchronized boolean hasSecondAgent(WaitingAgent agent) {
         Visit other = ofOtherProcess(agent);
         return other != null && agent.statement.equals(other.displaced);
     }
@@ -78,7 +78,7 @@ final class Attendance {
     /** Notes a request for a call, and returns whether it has to be recorded at once. */
     synchronized boolean asked(WaitingAgent agent) {
         Visit other = ofOtherProcess(agent);
-        if (other != null && !hasTwin(agent)) {
+        if (other != null && !hasSecondAgent(agent)) {
             room.leave(other.agent); // a living agent asks again
         }
         Visit visit = new Visit(agent, clock.instant(), other == null ? null : other.agent.statement);
@@ -93,13 +93,13 @@ final class Attendance {
     }
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
-    void update(LedgerSnapshot agenda) {
+    void update(LedgerSnapshot snapshot) {
         LedgerSnapshot earlier = known;
         known = null;
         Map<String, AwaitedRequest> changes = new LinkedHashMap<>();
-        agenda.soughtSince(earlier, changes::put);
+        snapshot.awaitedRequestsSince(earlier, changes::put);
         seek(changes, earlier == null);
-        known = agenda;
+        known = snapshot;
     }
 
     private synchronized void seek(Map<String, AwaitedRequest> changes, boolean isAll) {
@@ -141,7 +141,7 @@ final class Attendance {
         if (holdsLease && known != null && SystemCalls.nanoTime() - sweepNanos >= 0) {
             sweepNanos = SystemCalls.nanoTime() + SWEEP_NANOS;
             if (known.hasSilentAgents(clock.instant())) {
-                edits.add(AgentEdit::missSilent);
+                edits.add(AgentEdit::markSilentAbsent);
             }
         }
         return edits;

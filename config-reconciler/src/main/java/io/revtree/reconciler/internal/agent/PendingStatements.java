@@ -2,9 +2,9 @@ package io.revtree.reconciler.internal.agent;
 
 import io.revtree.ConfigException;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
-import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
+import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.StatementCheck;
+import io.revtree.internal.workflow.reconciler.edit.StatementCheck;
 import io.revtree.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * costs a transaction. A statement that is dropped here comes again with the agent's next request. Thread-safe.
  */
 final class PendingStatements {
-    private record Suspect(WaitingAgent agent, String path, boolean hasTwin) {}
+    private record Suspect(WaitingAgent agent, String path, boolean hasSecondAgent) {}
 
     private final Ledger ledger;
     private final WaitingRoom room;
@@ -30,18 +30,18 @@ final class PendingStatements {
         this.room = room;
     }
 
-    void update(LedgerSnapshot agenda) {
-        known = agenda;
+    void update(LedgerSnapshot snapshot) {
+        known = snapshot;
     }
 
     /** Notes the request of an agent that is in the room, and returns whether it may need a transaction. */
-    boolean asked(WaitingAgent agent, boolean hasTwin) {
+    boolean asked(WaitingAgent agent, boolean hasSecondAgent) {
         String path = agent.statedTarget();
         if (path == null) {
             return false;
         }
         LedgerSnapshot mirror = known;
-        Suspect suspect = new Suspect(agent, path, hasTwin);
+        Suspect suspect = new Suspect(agent, path, hasSecondAgent);
         return (mirror == null || find(mirror, suspect) != null) && suspects.add(suspect);
     }
 
@@ -67,7 +67,7 @@ final class PendingStatements {
     /** A mirror that cannot be read must not fail the round that replaces it. */
     private StatementCheck.@Nullable Finding find(LedgerSnapshot mirror, Suspect suspect) {
         try {
-            return ledger.check(mirror, suspect.path, suspect.agent.statement, suspect.hasTwin);
+            return ledger.check(mirror, suspect.path, suspect.agent.statement, suspect.hasSecondAgent);
         } catch (ConfigException | StoreException e) {
             return null;
         }

@@ -3,7 +3,7 @@ package io.revtree.reconciler.internal.agent;
 import io.revtree.ConfigPath;
 import io.revtree.InvalidPathException;
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
-import io.revtree.internal.workflow.reconciler.ledger.AgentEdit;
+import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;

@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import io.revtree.CommitId;
 import io.revtree.ConfigView;
 import io.revtree.internal.workflow.reconciler.input.Read;
-import io.revtree.internal.workflow.reconciler.ledger.Assignment;
+import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.reconciler.Target;
 import java.util.List;
 import java.util.function.Consumer;

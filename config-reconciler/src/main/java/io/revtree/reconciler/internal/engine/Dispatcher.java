@@ -2,7 +2,7 @@ package io.revtree.reconciler.internal.engine;
 
 import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 
 /**
  * The part of an instance that chooses and makes calls: with a driver in this process, or through agents. Its {@link Engine} calls it in one
@@ -36,7 +36,7 @@ public interface Dispatcher {
     Batch next(long tenure);
 
     /** Takes over a newer state of the records. After a failure, the next call starts anew. */
-    void follow(LedgerSnapshot agenda, long tenure);
+    void follow(LedgerSnapshot snapshot, long tenure);
 
     /** Returns the time until there is a batch, unless something wakes the engine; {@link Long#MAX_VALUE} for never. */
     long nanosToNext();

@@ -14,7 +14,7 @@ import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.WaveCheck;
 import java.time.Duration;
@@ -215,9 +215,9 @@ public final class Engine {
             return;
         }
         Round round = new Round(tenure, batch);
-        LedgerSnapshot agenda;
+        LedgerSnapshot snapshot;
         try {
-            agenda = ledger.edit(savesCursor, round::edit);
+            snapshot = ledger.edit(savesCursor, round::edit);
         } catch (RuntimeException | Error e) {
             batch.failed(e);
             if (e instanceof ReconcilerException
@@ -230,11 +230,11 @@ public final class Engine {
         }
         cursorSavedNanos = savesCursor ? SystemCalls.nanoTime() : cursorSavedNanos;
         round.committed();
-        follow(agenda, tenure, round.recordedLease);
+        follow(snapshot, tenure, round.recordedLease);
         succeeded();
     }
 
-    private void follow(LedgerSnapshot agenda, long tenure, long recordedLease) {
+    private void follow(LedgerSnapshot snapshot, long tenure, long recordedLease) {
 
         known = null;
         if (tenure != 0 && recordedLease != tenure) {
@@ -243,30 +243,30 @@ public final class Engine {
             return;
         }
         if (tenure != 0 || !dispatcher.needsLease()) {
-            dispatcher.follow(agenda, tenure);
-            known = agenda;
+            dispatcher.follow(snapshot, tenure);
+            known = snapshot;
         }
         if (tenure != 0) {
-            logChanges(agenda, tenure);
+            logChanges(snapshot, tenure);
             claimed = tenure;
-            checker.follow(agenda);
+            checker.follow(snapshot);
         }
     }
 
-    private void logChanges(LedgerSnapshot agenda, long tenure) {
+    private void logChanges(LedgerSnapshot snapshot, long tenure) {
         if (tenure != claimed) {
             LOG.info("Reconciler {}: this instance holds the lease", ledger.name());
         }
-        String why = agenda.whyPaused(ledger.name());
+        String why = snapshot.whyPaused(ledger.name());
         if (why != null && pause == null) {
             LOG.warn("Reconciler {} is {}", ledger.name(), why);
         }
         pause = why;
-        String halted = alarms.containsAll(agenda.alarms()) ? null : agenda.whyHalted(ledger.name());
+        String halted = alarms.containsAll(snapshot.alarms()) ? null : snapshot.whyHalted(ledger.name());
         if (halted != null) {
             LOG.warn("Reconciler {}: {}", ledger.name(), halted);
         }
-        alarms = agenda.alarms();
+        alarms = snapshot.alarms();
     }
 
     /** Registers for the store's hints. If that fails, the polls notice changes, and the next round registers again. */
@@ -352,8 +352,8 @@ public final class Engine {
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
             CallLimits limits = dispatcher.limits(edit);
             if (holds || !dispatcher.needsLease()) {
-                edit.applyBrakes(limits);
-                unbraked = edit.unbraked(limits);
+                edit.brakes().apply(limits);
+                unbraked = edit.brakes().warning(limits);
             }
             if (holds) {
                 checker.recordVerdict(edit);

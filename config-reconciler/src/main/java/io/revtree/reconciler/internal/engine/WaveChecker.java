@@ -1,8 +1,9 @@
 package io.revtree.reconciler.internal.engine;
 
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.internal.workflow.reconciler.call.SoakedWave;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerEdit;
 import io.revtree.reconciler.WaveCheck;
 import io.revtree.status.Deadline;
 import java.time.Duration;
@@ -17,7 +18,7 @@ final class WaveChecker {
     private record Verdict(@Nullable String error) {}
 
     private record CheckRun(
-            LedgerSnapshot.SoakedWave wave,
+            SoakedWave wave,
             Thread thread,
             long beganNanos,
             Duration timeout,
@@ -39,8 +40,8 @@ final class WaveChecker {
      *
      * @throws IllegalStateException if a wave waits and this instance has no check, so that it leaves the lease to another one
      */
-    void follow(LedgerSnapshot agenda) {
-        LedgerSnapshot.SoakedWave waiting = agenda.soakedWave();
+    void follow(LedgerSnapshot snapshot) {
+        SoakedWave waiting = snapshot.soakedWave();
         if (run != null && !run.wave.equals(waiting)) {
             abandon();
         }
@@ -52,7 +53,7 @@ final class WaveChecker {
             throw new IllegalStateException(
                     "another instance has stored waves with a check, and this one has none; start it with the same options");
         }
-        List<String> targets = agenda.targetsToCheck();
+        List<String> targets = snapshot.targetsToCheck();
         AtomicReference<@Nullable Verdict> verdict = new AtomicReference<>();
         Thread thread = SystemCalls.daemon(
                 () -> {
@@ -61,7 +62,7 @@ final class WaveChecker {
                 },
                 "revtree-check-" + name);
         thread.start();
-        run = new CheckRun(waiting, thread, SystemCalls.nanoTime(), agenda.waveTimeout(), verdict);
+        run = new CheckRun(waiting, thread, SystemCalls.nanoTime(), snapshot.waveTimeout(), verdict);
     }
 
     private static Verdict judge(WaveCheck check, List<String> targets) {

@@ -1,10 +1,10 @@
 package io.revtree.internal.workflow.reconciler.call;
 
-/** The sign of an agent's life that the servers must record at once, instead of once a minute. */
+/** The request of an agent that the servers must record at once. They record other requests only once a minute. */
 public enum AwaitedRequest {
     NOTHING,
-    /** Its target counts as absent. */
+    /** Any recent request, because the target counts as absent. */
     ANY_REQUEST,
-    /** A wave wants to know that it has survived its call. */
+    /** A request that begins from now on, because a wave wants to know that the host has survived its call. */
     NEW_REQUEST
 }

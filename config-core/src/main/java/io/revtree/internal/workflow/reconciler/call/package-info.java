@@ -1,4 +1,4 @@
-/** The values that an agent and the servers exchange about a call. */
+/** The values that the ledger exchanges with agents and checks. */
 @NullMarked
 package io.revtree.internal.workflow.reconciler.call;
 

@@ -1,4 +1,4 @@
-/** The passing of devices from one target to another: by moves in the tree, and by the field that identifies a device. */
+/** The devices behind the targets: their moves from one path to another, their identities, their presence, and whether they may be called. */
 @NullMarked
 package io.revtree.internal.workflow.reconciler.device;
 

@@ -1,11 +1,12 @@
 package io.revtree.internal.workflow.reconciler.due;
 
+import com.google.protobuf.ByteString;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.plan.RolloutRecord;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.AlarmLog;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Alarm;
-import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.internal.workflow.reconciler.stored.PauseState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,127 +16,124 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The log of a reconciler's last halts and brakes, for notifications. A halt can end within a moment, by the rollback that it causes, so
- * the transaction in which it begins must record it. Not thread-safe.
+ * The raising of one alarm for each halt and each brake. A halt can end within a moment, by the rollback that it causes, so the transaction in
+ * which it begins must raise its alarm. Not thread-safe.
  */
 public final class Alarms {
 
-    private static final int KEPT_MAX = 100;
     private static final int PATHS_MAX = 5;
-    private static final String ORDER = "order";
-    private static final String DISPUTED = "disputed";
     private static final long REMINDER_MICROS = TimeUnit.HOURS.toMicros(1);
 
+    // The stored names of conditions. A brake has the name of its PauseState.Reason.
+    private static final String RING_PROBLEM = "order";
+    private static final String DISPUTED = "disputed";
+    private static final String HALT = "halt ";
+
+    /** The conditions of roll-outs, with those that release 0.4 has stored. */
+    private static final Pattern OF_ROLLOUTS = Pattern.compile("(halt|stop|rollback).*");
+
     private final LedgerRecords records;
-    private final Header.Builder header;
     private final LongSupplier now;
     private final List<String> lasting = new ArrayList<>();
 
     private Alarms(LedgerRecords records, LongSupplier now) {
         this.records = records;
-        this.header = records.header();
         this.now = now;
     }
 
-    /** Adds an alarm for each halt and brake that has none, and returns the records. */
-    public static LedgerRecords raise(LedgerRecords records, LongSupplier now) {
+    /** Adds an alarm for each halt and brake that has none. */
+    public static void raise(LedgerRecords records, LongSupplier now) {
         Alarms alarms = new Alarms(records, now);
         alarms.raiseBrake();
         alarms.raiseHalts();
-        records.header().clearRaised().addAllRaised(alarms.lasting);
-        return records;
+        records.alarms().setRaised(alarms.lasting);
+    }
+
+    /** Counts the present pause and halts as announced, since release 0.4 has raised their alarms. */
+    public static void markRaised(LedgerRecords records) {
+        records.alarms()
+                .setRaised(Stream.concat(
+                                Stream.of(records.pause().reason().name()),
+                                records.rollouts().halts().stream().map(halt -> HALT + halt.number()))
+                        .toList());
     }
 
     /**
-     * Adds an alarm for newly disputed targets, and returns whether it did. A fleet returns in many transactions, so targets that join
-     * others get one alarm an hour.
+     * Adds an alarm for newly disputed targets, and returns whether it did. The agents of a fleet return in many transactions, so targets that
+     * join other disputed ones get at most one alarm an hour.
      */
     public static boolean raiseDispute(LedgerRecords records, Set<String> paths, String reason, long now) {
-        boolean isKnown = records.alarms()
-                        .all()
-                        .anyMatch(alarm ->
-                                alarm.getCondition().equals(DISPUTED) && now - alarm.getTime() < REMINDER_MICROS)
-                && records.header().getDisputed() > paths.size();
+        boolean isKnown = records.alarms().hasAlarmAfter(DISPUTED, now - REMINDER_MICROS)
+                && records.targets().counts().disputed() > paths.size();
         if (!isKnown) {
-            Alarms alarms = new Alarms(records, () -> now);
-            alarms.note(
-                    DISPUTED,
-                    () -> alarms.causedBy(TargetState::isDisputed)
-                            .setIsBrake(true)
-                            .setReason(reason));
+            new Alarms(records, () -> now).raiseForTargets(DISPUTED, reason, TargetState::isDisputed);
         }
         return !isKnown;
     }
 
     private void raiseBrake() {
-        switch (header.getPause()) {
-            case FAILURES -> raiseBrake("too many targets have failed", TargetState::countsAsFailure);
-            case REMOVALS -> raiseBrake("more than half of its targets would be removed", TargetState::countsAsRemoval);
+        PauseState.Reason pause = records.pause().reason();
+        switch (pause) {
+            case FAILURES ->
+                raiseForTargets(pause.name(), "too many targets have failed", TargetState::countsAsFailure);
+            case REMOVALS ->
+                raiseForTargets(
+                        pause.name(), "more than half of its targets would be removed", TargetState::countsAsRemoval);
             case COPY ->
-                raiseBrake("the tree is a copy or a restored backup, or its store has lost writes", row -> true);
+                raiseForTargets(
+                        pause.name(),
+                        "the tree is a copy or a restored backup, or its store has lost writes",
+                        target -> true);
             case NONE, OPERATOR, UNRECOGNIZED -> {}
         }
     }
 
-    private void raiseBrake(String reason, Predicate<TargetState> isCause) {
-        note(header.getPause().name(), () -> causedBy(isCause).setIsBrake(true).setReason(reason));
+    private void raiseForTargets(String condition, String reason, Predicate<TargetState> isCause) {
+        Supplier<Stream<TargetState>> causes = () -> records.targets().all().filter(isCause);
+        raiseOnce(
+                condition,
+                () -> new AlarmLog.Content(
+                        true,
+                        reason,
+                        ByteString.EMPTY,
+                        causes.get().count(),
+                        causes.get().limit(PATHS_MAX).map(TargetState::path).toList()));
     }
 
     private void raiseHalts() {
-        if (!header.getStagingOrBuilder().getPlan().getProblem().isEmpty()) {
-            note(
-                    ORDER,
-                    () -> Alarm.newBuilder()
-                            .setReason("no wave opens, because the field of --wave-by cannot order the targets"));
+        if (records.changeSearch().hasRingProblem()) {
+            String reason = "no wave opens, because the field of --wave-by cannot order the targets";
+            raiseOnce(RING_PROBLEM, () -> new AlarmLog.Content(false, reason, ByteString.EMPTY, 0, List.of()));
         }
-        if (records.storedRolloutState().hasEditedHalts()) {
-            records.rolloutState().halts.values().forEach(halt -> note("halt " + halt.number(), () -> alarm(halt)));
-        } else if (records.hasWaves()) {
-            header.getRaisedList().stream()
-                    .filter(condition -> condition.matches("(halt|stop|rollback).*"))
+        if (records.rolloutTables().hasEditedHalts()) {
+            records.rollouts().halts().forEach(halt -> raiseOnce(HALT + halt.number(), () -> content(halt)));
+        } else if (records.hasWaves()) { // the same halts last, and need not be read
+            records.alarms().raised().stream()
+                    .filter(OF_ROLLOUTS.asMatchPredicate())
                     .forEach(lasting::add);
         }
     }
 
-    private Alarm.Builder alarm(Halt halt) {
-        RolloutRecord batch = Objects.requireNonNull(records.rolloutState().batches.get(Collections.max(halt.batches())));
+    private AlarmLog.Content content(Halt halt) {
+        RolloutRecord rollout = Objects.requireNonNull(records.rollouts().rollout(Collections.max(halt.rollouts())));
         Set<String> causes = halt.isStop() ? Set.of() : halt.targets();
-        return Alarm.newBuilder()
-                .setReason("roll-out " + batch.number() + ", wave "
-                        + Math.max(1, batch.waves().size()) + ": " + halt.reason())
-                .setCommit(batch.start().commit())
-                .setTargets(causes.size())
-                .addAllPaths(causes.stream().limit(PATHS_MAX).toList());
+        return new AlarmLog.Content(
+                false,
+                "roll-out " + rollout.number() + ", wave "
+                        + Math.max(1, rollout.waves().size()) + ": " + halt.reason(),
+                rollout.start().commit(),
+                causes.size(),
+                causes.stream().limit(PATHS_MAX).toList());
     }
 
-    private Alarm.Builder causedBy(Predicate<TargetState> isCause) {
-        return Alarm.newBuilder()
-                .setTargets(records.pending().filter(isCause).count())
-                .addAllPaths(records.pending()
-                        .filter(isCause)
-                        .limit(PATHS_MAX)
-                        .map(TargetState::path)
-                        .toList());
-    }
-
-    private void note(String condition, Supplier<Alarm.Builder> alarm) {
+    private void raiseOnce(String condition, Supplier<AlarmLog.Content> content) {
         lasting.add(condition);
-        if (header.getRaisedList().contains(condition)) {
-            return;
-        }
-        List<Alarm> kept = records.alarms().all().toList();
-        long previous = kept.isEmpty() ? 0 : kept.get(kept.size() - 1).getTime();
-        records.alarms()
-                .put(alarm.get()
-                        .setTime(Math.max(now.getAsLong(), previous + 1))
-                        .setPrevious(previous)
-                        .setCondition(condition)
-                        .setBranch(header.getBranch())
-                        .build());
-        if (kept.size() >= KEPT_MAX) {
-            records.alarms().remove(kept.get(0));
+        if (!records.alarms().raised().contains(condition)) {
+            records.alarms().add(condition, records.settings().branch(), now.getAsLong(), content.get());
         }
     }
 }

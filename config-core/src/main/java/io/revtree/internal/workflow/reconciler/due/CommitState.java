@@ -22,13 +22,12 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodeWalk;
+import io.revtree.internal.workflow.reconciler.input.LedgerCursor;
 import io.revtree.internal.workflow.reconciler.input.PathTranslation;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
+import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Cursor;
-import io.revtree.ledger.LedgerProtos.ReadDigest;
-import io.revtree.ledger.LedgerProtos.Result;
-import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,8 +37,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effective tree of one commit, with the digests of targets and reads in it. It has the names of the stored schema, so programs of all
- * versions record the same. Many targets share a read, so its digest is kept. Thread-safe.
+ * The tree of one commit as drivers get it, with inherited values, and the digests of targets and reads in it. It has the names of the stored
+ * schema, so that programs of all versions record the same. Many targets share a read, so its digest is cached. Thread-safe.
  */
 public final class CommitState {
 
@@ -62,7 +61,7 @@ public final class CommitState {
         this(repository, commit, own, birth, repository.effective(commit.schema(), commit.schema(), own, own));
     }
 
-    /** Creates a state that inherits otherwise than by the schema of its commit; for null, not at all. */
+    /** Creates a state that inherits by other rules than those of its commit's schema; for null, it inherits nothing. */
     public CommitState(
             Repository repository, CommitObject commit, Tree own, long birth, @Nullable EffectiveTree effective) {
         this.repository = repository;
@@ -78,7 +77,7 @@ public final class CommitState {
         return effective == null ? this : new CommitState(repository, commit, own, birth, null);
     }
 
-    /** Returns the state of this upgrade of the schema with the layers of an earlier one, so that only the sealing differs. */
+    /** Returns this state, inheriting by the schema of an earlier one. After an upgrade of the schema, the two then differ only in their sealing. */
     public CommitState layeredAs(CommitState earlier) {
         return new CommitState(
                 repository,
@@ -112,8 +111,8 @@ public final class CommitState {
     }
 
     /** Returns whether this is the commit of a cursor or descends from it, so that their sequences can be compared. */
-    public boolean continues(Cursor cursor) {
-        return !cursor.getCommit().isEmpty() && cursor.getBirth() == birth && cursor.getSequence() <= commit.sequence();
+    public boolean continues(LedgerCursor cursor) {
+        return cursor.exists() && cursor.birth() == birth && cursor.sequence() <= commit.sequence();
     }
 
     public Tree tree() {
@@ -157,7 +156,7 @@ public final class CommitState {
         return unlessDamaged(() -> intactDigest(read), Read.DAMAGED);
     }
 
-    /** Damage must stop only the targets that need the damaged object. A state that was pruned meanwhile is not damaged. */
+    /** Returns the result of a read, or a substitute if it meets damage, which must stop only the targets that need the damaged object. */
     public <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
         try {
             return reading.get();
@@ -308,20 +307,17 @@ public final class CommitState {
                                 tree.context().rootType(), ConfigPath.parse(target), copy.toByteArray(), effect -> {}));
     }
 
-    /** Returns whether a call now would get and read the same as the last one. Without a {@link Result}, an absent node needs no call. */
-    public boolean isSameFor(String target, @Nullable ResultOrBuilder last) {
-        return isSameFor(digest(target), last);
+    /** Returns whether a call for a target would get and read the same here as an earlier one. */
+    public boolean isSameFor(String target, TargetInput earlier) {
+        return isSameFor(digest(target), earlier);
     }
 
     /** Returns the same for a target whose digest is known. */
-    public boolean isSameFor(ByteString digest, @Nullable ResultOrBuilder last) {
-        return last == null
-                ? digest.isEmpty()
-                : digest.equals(last.getDigest())
-                        && last.getReadsList().stream().allMatch(this::isSame);
+    public boolean isSameFor(ByteString digest, TargetInput earlier) {
+        return digest.equals(earlier.digest()) && earlier.reads().stream().allMatch(this::isSame);
     }
 
-    public boolean isSame(ReadDigest recorded) {
-        return recorded.getDigest().equals(digest(new Read(recorded.getRead())));
+    public boolean isSame(ReadResult recorded) {
+        return recorded.digest().equals(digest(recorded.read()));
     }
 }

@@ -3,15 +3,14 @@ package io.revtree.internal.workflow.reconciler.due;
 import com.google.protobuf.ByteString;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Reader;
-import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The change from one commit of a branch to a later one, with both trees in one context. Thread-safe. */
 public record CommitStep(CommitState before, CommitState after) {
@@ -22,7 +21,7 @@ public record CommitStep(CommitState before, CommitState after) {
 
     /** Returns the targets that may have become due, without reading their nodes. The cost follows the change. */
     public Set<String> affected(LedgerRecords records) {
-        return targets(records, path -> true, reader -> reader.getUntil() == 0);
+        return targets(records, path -> true, ReaderIndex.Filter.CURRENT);
     }
 
     /**
@@ -30,13 +29,13 @@ public record CommitStep(CommitState before, CommitState after) {
      *
      * @param counts selects the entries in the index of readers
      */
-    public Set<String> madeDue(LedgerRecords records, Predicate<Reader> counts) {
-        return targets(records, path -> changes(path, null), counts);
+    public Set<String> madeDue(LedgerRecords records, ReaderIndex.Filter counts) {
+        return targets(records, this::changesNode, counts);
     }
 
-    private Set<String> targets(LedgerRecords records, Predicate<String> differs, Predicate<Reader> counts) {
+    private Set<String> targets(LedgerRecords records, Predicate<String> differs, ReaderIndex.Filter counts) {
         Set<String> targets = new LinkedHashSet<>(); // mostly in the order of their records, which share chunks
-        TargetPattern.parse(records.header().getPattern()).differing(before.tree(), after.tree(), targets::add);
+        TargetPattern.parse(records.settings().pattern()).differing(before.tree(), after.tree(), targets::add);
         targets.removeIf(differs.negate());
         Set<Read> reads = new HashSet<>();
         TreeDiff.between(before.tree(), after.tree(), ReadScope.ofRoot(records, reads::add));
@@ -49,9 +48,12 @@ public record CommitStep(CommitState before, CommitState after) {
     }
 
     /** Returns whether the node of a target differs, or the result of a read that a call has made. */
-    public boolean changes(String target, @Nullable ResultOrBuilder call) {
-        return differ(before.digest(target), after.digest(target))
-                || (call != null && call.getReadsList().stream().anyMatch(read -> changes(new Read(read.getRead()))));
+    public boolean changes(String target, TargetInput call) {
+        return changesNode(target) || call.reads().stream().anyMatch(read -> changes(read.read()));
+    }
+
+    public boolean changesNode(String target) {
+        return differ(before.digest(target), after.digest(target));
     }
 
     public boolean changes(Read read) {

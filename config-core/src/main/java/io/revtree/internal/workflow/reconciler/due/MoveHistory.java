@@ -23,13 +23,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moves of targets from an earlier commit to the head. {@link Moves} recognises a node only while its content stays, so each commit
- * is examined separately. A merge or a revert can combine a move with edits; its targets are traced through the commits that it sums up.
+ * The search for the moves of targets between an earlier commit and the head. {@link Moves} recognises a moved node only by its unchanged
+ * content, so each commit is examined separately: commit 5 may move a node, and commit 6 edit it. A merge or a revert can combine a move with edits; its targets are traced through the commits that it sums up.
  * Missing history only makes moves look like removals and additions. Not thread-safe.
  */
 public final class MoveHistory {
 
-    /** Source of the second parents that merges with a deadline lack, which a higher package records. */
+    /** Source of the commits that merges with a deadline have merged. Such a merge has no second parent, so the deadline records that commit. */
     @FunctionalInterface
     public interface Merges {
         /** Returns the merged commits by the commits that have brought them. */
@@ -39,22 +39,22 @@ public final class MoveHistory {
     /** The destination of a target that has moved or was replaced by a move, and that the head does not have. */
     public static final String GONE = "";
 
-    /** Most commits that are examined separately. Older ones count as one. */
+    /** The limit on the commits that are examined separately. Older ones count as one. */
     private static final int STEPS_MAX = 10_000;
 
-    /** Most commits through which the targets of one merge or revert are traced. */
+    /** The limit on the commits through which the targets of one merge or revert are traced. */
     private static final int TRACED_MAX = 200;
 
     private static final int READ_AT_ONCE = 256;
 
     /** The targets that a step has changed, and the earlier path of each one that it has moved. */
-    private record Change(Set<String> targets, Map<String, String> sources) {}
+    private record Edit(Set<String> targets, Map<String, String> sources) {}
 
     private final Repository repository;
     private final TargetPattern pattern;
     private final CommitState head;
     private final Merges merges;
-    private final Map<BlobId, Change> traced = new HashMap<>();
+    private final Map<BlobId, Edit> traced = new HashMap<>();
 
     private @Nullable Map<BlobId, BlobId> merged;
     private int tracesLeft;
@@ -119,7 +119,7 @@ public final class MoveHistory {
         tracesLeft = TRACED_MAX;
         try {
             CommitStep step = new CommitStep(state(before), state(after));
-            Change change = change(step);
+            Edit change = change(step);
             addUndone(step, change);
             return change.sources;
         } catch (CorruptObjectException | PrunedRevisionException e) {
@@ -127,8 +127,8 @@ public final class MoveHistory {
         }
     }
 
-    private Change change(CommitStep step) {
-        Change change = new Change(changed(step), new HashMap<>());
+    private Edit change(CommitStep step) {
+        Edit change = new Edit(changed(step), new HashMap<>());
         if (removesAndAdds(step, change.targets)) {
             addRecognised(step, change);
         }
@@ -150,7 +150,7 @@ public final class MoveHistory {
                 && !targets.stream().allMatch(step.before()::has);
     }
 
-    private void addRecognised(CommitStep step, Change change) {
+    private void addRecognised(CommitStep step, Edit change) {
         Map<ConfigPath, ConfigPath> moves = Moves.between(
                 repository.schemas().read(step.after().commit().schema()),
                 step.before().tree(),
@@ -164,7 +164,7 @@ public final class MoveHistory {
     }
 
     /** Adds the moves of a merged branch, or of the commits that a step skips. */
-    private void addMerged(CommitStep step, Change change) {
+    private void addMerged(CommitStep step, Edit change) {
         CommitObject after = step.after().commit();
         CommitObject tip = step.before().commit().id().equals(after.firstParent()) ? mergedBy(after) : after;
         if (tip != null) {
@@ -189,7 +189,7 @@ public final class MoveHistory {
     }
 
     /** Adds the moves back to an earlier path and state, as by a revert, a restore or a rollback. */
-    private void addUndone(CommitStep step, Change change) {
+    private void addUndone(CommitStep step, Edit change) {
         Set<String> moved = Set.copyOf(change.sources.values());
         if (removesAndAdds(step, only(change.targets, path -> !moved.contains(path)))) {
             Map<String, String> found = trace(
@@ -200,7 +200,7 @@ public final class MoveHistory {
         }
     }
 
-    private static void add(Change change, Map<String, String> sources) {
+    private static void add(Edit change, Map<String, String> sources) {
         Set<String> moved = Set.copyOf(change.sources.values());
         sources.forEach((to, from) -> {
             if (!to.equals(from) && change.targets.containsAll(List.of(from, to)) && !moved.contains(from)) {
@@ -226,7 +226,7 @@ public final class MoveHistory {
                     break;
                 }
                 CommitState before = state(parent);
-                Change change = tracedChange(new CommitStep(before, state(commit)), open.keySet());
+                Edit change = tracedChange(new CommitStep(before, state(commit)), open.keySet());
                 rename(open, change.sources);
                 for (String path : only(change.targets, open::containsKey)) {
                     if (!before.has(path)) {
@@ -243,8 +243,8 @@ public final class MoveHistory {
         return found;
     }
 
-    private Change tracedChange(CommitStep step, Set<String> targets) {
-        Change change = traced.get(step.after().commit().id());
+    private Edit tracedChange(CommitStep step, Set<String> targets) {
+        Edit change = traced.get(step.after().commit().id());
         if (change == null) {
             change = change(step);
             traced.put(step.after().commit().id(), change);

@@ -9,27 +9,28 @@ import io.revtree.internal.check.secrets.CopySealer;
 import io.revtree.internal.check.secrets.TreeSecrets;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.diff.DetachedNode;
+import io.revtree.internal.workflow.reconciler.input.LedgerCursor;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
+import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.internal.workflow.reconciler.state.TargetEvent;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.ledger.LedgerProtos.Cursor;
-import io.revtree.ledger.LedgerProtos.ReadDigest;
-import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.store.BlobId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Carries results across a rekeying, the marking of a secret, or the rewrite of a migration. Other bytes for the same values make
- * no target due, and the records must not keep the old ones. Not thread-safe.
+ * The translation of a ledger across a commit that changes bytes but no values: a rekeying, the marking of a secret, or the rewrite of a
+ * migration. The recorded digests are translated, so that no target becomes due. The recorded copies of targets are sealed anew, so that the
+ * ledger keeps no old key and no plain secret. Not thread-safe.
  */
 public final class Resealer {
 
-    /** The digest of a state that no rewrite has converted. Its own digest could be that of other values now. */
+    /** The digest for a state from before a migration that could not be translated. Its old digest might now match other values. */
     private static final ByteString OF_OTHER_ERA = ByteString.copyFromUtf8("~");
 
     public static final String REMOVED_TEXT = "the text was removed, because secrets have been marked since";
@@ -45,25 +46,36 @@ public final class Resealer {
     }
 
     /**
-     * Replaces each digest that was true before a resealing or a rewrite by the one that is true after it.
+     * Returns an input in which each digest that was true before a resealing or a rewrite is replaced by the one that is true after it.
      *
      * @param sequence that of the commit which the digests are true for; negative if the head does not descend from it
      * @param era that of the same commit
      */
-    public void translateDigests(String path, Result.Builder result, long sequence, int era) {
-        result.setDigest(
-                translated(result.getDigest(), ConfigPath.parse(path), state -> state.digest(path), sequence, era));
-        List<ReadDigest.Builder> reads = new ArrayList<>(result.getReadsBuilderList());
-        if (result.hasApplied()) {
-            reads.addAll(result.getAppliedBuilder().getReadsBuilderList());
-        }
-        for (ReadDigest.Builder recorded : reads) {
-            Read read = new Read(recorded.getRead());
-            if (!read.isOfReferences()) {
-                recorded.setDigest(
-                        translated(recorded.getDigest(), read.path(), state -> state.digest(read), sequence, era));
-            }
-        }
+    public TargetInput translated(String path, TargetInput input, long sequence, int era) {
+        return new TargetInput(
+                translated(input.digest(), ConfigPath.parse(path), state -> state.digest(path), sequence, era),
+                translated(input.reads(), sequence, era));
+    }
+
+    /** Does the same for a result. */
+    public CallResult translated(String path, CallResult result, long sequence, int era) {
+        return result.withDigests(
+                input -> translated(path, input, sequence, era), reads -> translated(reads, sequence, era));
+    }
+
+    private List<ReadResult> translated(List<ReadResult> reads, long sequence, int era) {
+        return reads.stream()
+                .map(old -> old.read().isOfReferences()
+                        ? old
+                        : new ReadResult(
+                                old.read(),
+                                translated(
+                                        old.digest(),
+                                        old.read().path(),
+                                        state -> state.digest(old.read()),
+                                        sequence,
+                                        era)))
+                .toList();
     }
 
     private ByteString translated(
@@ -73,7 +85,7 @@ public final class Resealer {
         try {
             for (CommitStep step : sequence < 0 ? List.<CommitStep>of() : timeline.recodingsAfter(sequence, era)) {
                 if (step.before().era() == reached && digest.equals(digests.apply(step.before()))) {
-                    // No success may have the digest of damage, or later damaged states would count as applied.
+                    // The digest of damage must never be recorded as applied, or any later damage would count as applied too.
                     ByteString next = digests.apply(step.after());
                     digest = next.equals(Read.DAMAGED) ? digest : next;
                     reached = next.equals(Read.DAMAGED) ? reached : step.after().era();
@@ -85,42 +97,35 @@ public final class Resealer {
         return !digest.isEmpty() && timeline.head().isRewritten(place, reached) ? OF_OTHER_ERA : digest;
     }
 
-    /** Converts the applied state of a result from an era, and notes that its driver has not confirmed it in that form. */
-    public void rewriteCopy(String path, Result.Builder result, int era) {
-        CommitState head = timeline.head();
-        if (era > head.era()) {
-            result.clearApplied();
-        } else if (era < head.era() && result.hasApplied()) {
-            result.getAppliedBuilder()
-                    .setState(head.rewritten(path, result.getApplied().getState(), era))
-                    .setIsConverted(true);
-        }
-    }
-
     /**
-     * Gives the applied state of a result the sealing of the head.
+     * Returns a result from an era with its applied state in the types and the sealing of the head. The state of a later era is dropped.
      *
-     * @param isApplied true if the head has that state, whose texts then need no key
+     * @param isAtHead true if the head has that state, whose sealed texts can then be taken over without a key
      */
-    public void sealCopy(String path, Result.Builder result, boolean isApplied) {
+    public CallResult withCopySealed(String path, CallResult result, int era, boolean isAtHead) {
         CommitState head = timeline.head();
-        TreeSecrets secrets = repository.secrets().of(head.commit().schema());
-        if (secrets == null || !result.hasApplied()) {
-            return;
+        if (!result.hasApplied() || era > head.era()) {
+            return result.withoutApplied();
         }
-        ByteString old = result.getApplied().getState();
-        ByteString fresh =
-                isApplied ? head.unlessDamaged(() -> head.content(path), ByteString.EMPTY) : ByteString.EMPTY;
-        ByteString sealed = fresh.isEmpty() ? sealed(secrets, path, old) : fresh;
-        hasSealed |= !sealed.equals(old);
-        result.getAppliedBuilder().setState(sealed);
+        CallResult.AppliedState old = result.applied();
+        ByteString converted = head.rewritten(path, old.content(), era);
+        ByteString content = converted;
+        TreeSecrets secrets = repository.secrets().of(head.commit().schema());
+        if (secrets != null) {
+            ByteString ofHead =
+                    isAtHead ? head.unlessDamaged(() -> head.content(path), ByteString.EMPTY) : ByteString.EMPTY;
+            content = ofHead.isEmpty() ? sealed(secrets, path, converted) : ofHead;
+            hasSealed |= !content.equals(converted);
+        }
+        return result.with(
+                new CallResult.AppliedState(content, old.commit(), old.time(), old.isConverted() || era < head.era()));
     }
 
     /** Returns a pending target of an earlier cursor with the types and the sealing of the head. */
-    public TargetState sealed(TargetState row, Cursor earlier) {
+    public TargetState sealed(TargetState row, LedgerCursor earlier) {
         return row.after(new TargetEvent.Resealed(
-                copy -> sealed(row.path(), copy, earlier.getEra()),
-                text -> error(text, RecordIds.id(earlier.getSchema()))));
+                copy -> sealed(row.path(), copy, earlier.era()),
+                text -> error(text, RecordIds.id(earlier.schema()))));
     }
 
     /** Returns a copy of a target from an era with the types and the sealing of the head. */

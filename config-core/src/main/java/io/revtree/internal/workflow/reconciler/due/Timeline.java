@@ -16,12 +16,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The first-parent history below one head, by sequence. Pruned commits make its answers more cautious. Not thread-safe. */
+/** The commits along the first parents of one head, by sequence. Where commits are pruned, a search answers with the earliest one possible. Not thread-safe. */
 public final class Timeline {
 
     private static final int STATES_KEPT_MAX = 1_024;
 
-    /** Most commits that are searched for those that roll others back. Their keeper notes them in the records anyway. */
+    /** The limit on the commits that are searched for rollbacks. The process that makes a rollback also notes it in the ledgers at once. */
     private static final int SEARCHED_MAX = 10_000;
 
     private final Repository repository;

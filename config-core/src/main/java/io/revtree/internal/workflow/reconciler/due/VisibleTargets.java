@@ -5,13 +5,14 @@ import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.internal.tree.node.SetState;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.TargetKeys;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The targets of a reconciler that exist for one caller. Thread-safe.
+ * The targets of a reconciler that one caller may read. The others must seem not to exist. Thread-safe.
  *
  * @param root the state of the tree's root in the set of the caller's nodes; null for a caller who has all
  */
@@ -46,7 +47,7 @@ public record VisibleTargets(@Nullable SetState root) {
 
     /** Returns whether a target could be hidden. The answer must not tell whether such a target exists. */
     public boolean mayLackTargets(LedgerRecords records) {
-        return !hasWhole(Read.find(records.header().getPattern()).path().toString());
+        return !hasWhole(Read.find(records.settings().pattern()).path().toString());
     }
 
     private @Nullable SetState at(String path) {
@@ -57,26 +58,26 @@ public record VisibleTargets(@Nullable SetState root) {
         }
     }
 
-    /** Returns the first visible targets as {@link LedgerRecords#targetsAt} does. Places that the caller has nothing of are not read. */
+    /** Returns the first visible targets as {@link TargetListing#page} does. Places that the caller has nothing of are not read. */
     public List<String> targetsAt(LedgerRecords records, String place, String after, boolean isPendingOnly, long limit) {
         SetState state = at(place);
         if (root == null || state == null || state.isAll()) {
-            return root != null && state == null ? List.of() : records.targetsAt(place, after, isPendingOnly, limit);
+            return root != null && state == null ? List.of() : TargetListing.page(records, place, after, isPendingOnly, limit);
         }
         return state.places(ConfigPath.parse(place), PLACES_MAX).stream()
                 .flatMap(each -> firstAt(records, each.toString(), after, isPendingOnly, limit))
-                .sorted(LedgerRecords::compare)
+                .sorted(TargetKeys::compare)
                 .limit(limit)
                 .toList();
     }
 
     private Stream<String> firstAt(LedgerRecords records, String place, String after, boolean isPendingOnly, long limit) {
         return Stream.iterate(
-                        records.targetsAt(place, after, isPendingOnly, PAGE),
+                        TargetListing.page(records, place, after, isPendingOnly, PAGE),
                         page -> !page.isEmpty(),
                         page -> page.size() < PAGE
                                 ? List.<String>of()
-                                : records.targetsAt(place, page.get(PAGE - 1), isPendingOnly, PAGE))
+                                : TargetListing.page(records, place, page.get(PAGE - 1), isPendingOnly, PAGE))
                 .flatMap(List::stream)
                 .filter(this::has)
                 .limit(limit);

@@ -11,8 +11,8 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.plan.Ring;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Result;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -85,13 +85,13 @@ public final class WaveField {
             return state.unlessDamaged(() -> Optional.of(state.tree().readOwn(path)), Optional.<Message>empty())
                     .orElse(null);
         }
-        Result last = records == null ? null : records.result(path);
+        CallResult last = records == null ? null : records.result(path);
         return last == null
                 ? null
                 : new DetachedNode(
                                 state.tree(),
                                 ConfigPath.parse(path),
-                                state.converted(path, last.getApplied().getState()))
+                                state.converted(path, last.applied().content()))
                         .read(null);
     }
 }

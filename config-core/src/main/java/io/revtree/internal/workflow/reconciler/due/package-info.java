@@ -1,5 +1,7 @@
-/** The two sides that decide which targets of a reconciler are due: its {@code LedgerRecords}, and the {@code CommitState} of each commit, with the
- * digests of targets and reads. See docs/format.md, chapter 9. */
+/**
+ * The history of a branch as a reconciler sees it: the digests of targets and reads in each commit ({@code CommitState}), and the targets that
+ * a commit makes due ({@code CommitStep}). See docs/format.md, chapter 9.
+ */
 @NullMarked
 package io.revtree.internal.workflow.reconciler.due;
 

@@ -18,7 +18,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A read that a call made. Its result depends only on the tree at and below its path, and has a digest by which states are compared.
+ * A read of the tree that a driver has made during a call, such as that of a profile. When its result changes, the target is due again. The
+ * result depends only on the tree at and below the path, and is compared by its digest.
  *
  * @param text the path, a tab and the kind, as it is recorded
  */

@@ -1,5 +1,6 @@
 package io.revtree.internal.workflow.reconciler.input;
 
+import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.tree.object.Envelope;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -7,12 +8,12 @@ import java.util.HexFormat;
 /** The keys under which the tables of a ledger keep the paths of targets. */
 public final class TargetKeys {
 
-    /** Longest path or read within a key. Two of them fit into one key, at three bytes a character. */
+    /** The length above which a path or a read is shortened. A key has room for two of them, at three bytes a character. */
     public static final int CHARS_MAX = 600;
 
     private static final int SHORTENED_CHARS = 500;
 
-    /** No path has a control character. */
+    /** The mark of a shortened key. It is unambiguous, since no path has a control character. */
     private static final String SHORTENED = "\r";
 
     private TargetKeys() {}
@@ -40,6 +41,11 @@ public final class TargetKeys {
     /** Returns the path that a row stores beside its key; empty if the key is the path. */
     public static String longPath(String path) {
         return path.length() <= CHARS_MAX ? "" : path;
+    }
+
+    /** Compares paths in the order of their rows. */
+    public static int compare(String one, String other) {
+        return SideTable.key(key(one)).compareTo(SideTable.key(key(other)));
     }
 
     public static String path(String key, String longPath) {

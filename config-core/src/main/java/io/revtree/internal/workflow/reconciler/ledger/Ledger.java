@@ -2,7 +2,6 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigException;
 import io.revtree.ConfigPath;
-import io.revtree.ConfigView;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.ReconcilerException;
@@ -16,25 +15,27 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.HeadRef;
 import io.revtree.internal.commit.refs.SideRefs;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.tree.node.ReadHooks;
-import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.due.Alarms;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.MoveHistory;
+import io.revtree.internal.workflow.reconciler.edit.AgentAssignment;
+import io.revtree.internal.workflow.reconciler.edit.CopiedLedger;
+import io.revtree.internal.workflow.reconciler.edit.InstanceContext;
+import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.edit.StatementCheck;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
-import io.revtree.internal.workflow.reconciler.report.StoredOptions;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
-import io.revtree.internal.workflow.reconciler.settings.DeclaredReads;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
+import io.revtree.internal.workflow.reconciler.settings.StoredSettings;
 import io.revtree.internal.workflow.reconciler.state.CallState;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.PauseState;
 import io.revtree.internal.workflow.reconciler.stored.RolloutTables;
 import io.revtree.internal.workflow.reconciler.stored.WaveClock;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import io.revtree.store.StoreException;
 import java.time.Clock;
@@ -44,21 +45,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The records of one reconciler in the store: its side branch and its lease. Thread-safe. */
+/** The handle on one reconciler in the store: its side branch, which has its {@link LedgerRecords}, and its lease. All its transactions go
+ * through {@link #edit}. Thread-safe. */
 public final class Ledger {
-
-    /** Function that makes the public view of a commit, which is a class of a higher package. */
-    @FunctionalInterface
-    public interface Views {
-        ConfigView of(CommitObject commit, Tree tree, @Nullable ReadHooks hooks);
-    }
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");
 
@@ -67,19 +62,22 @@ public final class Ledger {
     /** The prefix of the refs of all records. */
     static final String HEADS = HeadRef.PREFIX + SideRefs.RECONCILER;
 
+    /** The run of a transaction that has been committed, and the times as it saw them at its end. */
+    private record LastRun(LedgerEdit edit, WaveClock clock) {}
+
     private final Repository repository;
     private final Branches branches;
-    private final Views views;
+    private final InstanceContext.Views views;
     private final MoveHistory.Merges merges;
     private final String name;
     private final LedgerSubject subject;
     private final SideBranch<LedgerRecords> side;
 
-    /** The roll-outs of the last transaction with the id of its result, until the next one takes it. */
+    /** The decoded roll-outs of the last transaction, by the id of the state that it wrote. The next transaction takes them over. */
     private final AtomicReference<Map.@Nullable Entry<BlobId, RolloutTables>> written = new AtomicReference<>();
 
-    /** The options of this instance, for records that it creates again. */
-    private volatile InstanceOptions policy = InstanceOptions.STORED;
+    /** The options of the instance in this process, if there is one. */
+    private volatile InstanceOptions options = InstanceOptions.STORED;
 
     /** The states that were used last, which are those of the cursor and the head; kept for their digests. */
     private final Map<BlobId, CommitState> recent = Collections.synchronizedMap(new LinkedHashMap<>(8, 0.75f, true) {
@@ -94,7 +92,7 @@ public final class Ledger {
     Ledger(
             Repository repository,
             Branches branches,
-            Views views,
+            InstanceContext.Views views,
             MoveHistory.Merges merges,
             String name,
             LedgerSubject subject) {
@@ -108,13 +106,7 @@ public final class Ledger {
     }
 
     static SideBranch<LedgerRecords> sideBranch(Repository repository, String name) {
-        return new SideBranch<>(
-                repository,
-                SideRefs.RECONCILER + name,
-                Header.getDefaultInstance(),
-                LedgerRecords::new,
-                (records, tree) -> Alarms.raise(records, repository::now).toTree(),
-                LedgerRecords::features);
+        return LedgerRecords.sideBranch(repository, name, records -> Alarms.raise(records, repository::now));
     }
 
     static List<String> names(Repository repository) {
@@ -156,8 +148,8 @@ public final class Ledger {
         try {
             for (String other : names(repository)) {
                 LedgerRecords unused = sideBranch(repository, other).commitIfExists(records -> {
-                    if (!records.hasAgents() && records.header().getPause() != Header.Pause.COPY) {
-                        records.markAsCopy(repository.now());
+                    if (!records.hasAgents() && records.pause().reason() != PauseState.Reason.COPY) {
+                        CopiedLedger.mark(records, repository.now());
                     }
                     return records;
                 });
@@ -178,74 +170,16 @@ public final class Ledger {
         return repository.onClose(action);
     }
 
-    /**
-     * Creates the lease and then the records, unless they exist. A copy of a tree has no leases, so records without one are those of a
-     * copy: they do not tell what the devices have.
-     */
+    /** Creates the lease and the records again if they are gone. */
     public void register() {
-        register(null, null);
+        new LedgerRegistration(this).restore(options);
     }
 
-    /** Does the same for an instance that starts, or for an admin who describes agents, and stores the options. */
-    void register(@Nullable InstanceOptions given, @Nullable AgentSettings agents) {
-        policy = Objects.requireNonNullElse(given, policy);
-        LedgerRecords stored = side.read();
-        long number = stored == null ? 0 : stored.header().getLease();
-        boolean hadLease = lease().read() != null;
-        if (!hadLease) {
-            if (stored != null) {
-                commit(records -> {
-                    // The number tells whether another process has done this meanwhile.
-                    if (records.isRegistered() && records.header().getLease() == number) {
-                        records.markAsCopy(repository.now());
-                        records.header().setLease(number + 1);
-                    }
-                });
-            }
-            lease().create(number + 1);
-        }
-        if (subject.hasAgents() && agents == null) {
-            return; // a server must not bring back a reconciler that an admin has forgotten
-        }
-        AtomicReference<@Nullable String> change = new AtomicReference<>();
-        AtomicBoolean isNative = new AtomicBoolean();
-        commit(records -> {
-            boolean isNew = !records.isRegistered();
-            StoredOptions before = StoredOptions.of(records.header());
-            if (isNew) {
-                records.header()
-                        .setPattern(subject.pattern())
-                        .setBranch(branch())
-                        .setHasPredecessor(agents != null && hadLease)
-                        .setCollected(repository.now());
-            } else {
-                subject.checkIsOf(name, records);
-            }
-            if (agents != null) {
-                // A server can begin calls before any holder of the lease has raised their numbers.
-                records.header()
-                        .setAgents(agents.stored().setRegistered(subject.agentsSince()))
-                        .setCall(Math.max(records.header().getCall(), subject.agentsSince()));
-            }
-            if (isNew || given != null) {
-                policy.storeIn(name, records);
-            }
-            isNative.set(records.header().getNativeForm());
-            if (!isNew && given != null) {
-                change.compareAndSet(
-                        null, StoredOptions.of(records.header(), policy.reads()).changeSince(before));
-            }
-        });
-        if (given != null) {
-            // A program reads one form, so a later instance with another option must not change that of this one.
-            policy = given.withNativeForm(isNative.get());
-        }
-        if (change.get() != null) {
-            LOG.warn("Reconciler {}: {}", name, change.get());
-        }
-        if (given != null && given.reads() != null) {
-            StartAdvice.log(this, stored, given);
-        }
+    /** Registers an instance that starts, or the agents that an admin describes. */
+    void start(InstanceOptions given, @Nullable AgentSettings agents) {
+        StoredSettings stored = new LedgerRegistration(this).start(given, agents);
+        // A program reads one form, so a later instance with another option must not change that of this one.
+        options = given.withNativeForm(stored.isNativeForm());
     }
 
     /** Registers a callback for signs that the branch or the records have changed. It must be quick. */
@@ -286,46 +220,43 @@ public final class Ledger {
     public LedgerSnapshot edit(boolean savesCursor, Consumer<LedgerEdit> edits) {
         repository.checkOpen();
         BranchHead fresh = refresh();
-        AtomicReference<@Nullable HeadComparison> last = new AtomicReference<>();
-        AtomicReference<@Nullable WaveClock> clock = new AtomicReference<>();
-        AtomicReference<@Nullable RolloutTables> rolloutState = new AtomicReference<>();
+        AtomicReference<@Nullable LastRun> last = new AtomicReference<>();
         LedgerRecords committed = side.commitIfExists(
                 records -> {
                     subject.checkIsOf(name, records);
                     var earlier = written.getAndSet(null);
                     if (earlier != null && earlier.getKey().equals(records.storedId())) {
-                        records.storedRolloutState().takeDecoded(earlier.getValue());
+                        records.rolloutTables().takeDecoded(earlier.getValue());
                     }
-                    rolloutState.set(records.storedRolloutState());
                     if (savesCursor) {
-                        records.saveCursor();
+                        records.position().saveCursor();
                     }
                     LedgerEdit edit = compare(records, fresh);
                     edits.accept(edit);
-                    clock.set(edit.settled());
-                    last.set(edit.comparison());
+                    last.set(new LastRun(edit, edit.targets().gate().clock()));
                     return records;
                 },
-                () -> Objects.requireNonNull(last.get()).resealer().hasSealed());
+                () -> Objects.requireNonNull(last.get()).edit.hasResealed());
         if (committed == null) {
             throw LedgerSubject.forgotten(name);
         }
-        written.set(Map.entry(committed.storedId(), Objects.requireNonNull(rolloutState.get())));
-        return new LedgerSnapshot(committed, Objects.requireNonNull(last.get()).head(), Objects.requireNonNull(clock.get()));
+        LastRun run = Objects.requireNonNull(last.get());
+        written.set(Map.entry(committed.storedId(), run.edit.targets().records().rolloutTables()));
+        return new LedgerSnapshot(committed, run.edit.targets().head(), run.clock);
     }
 
-    /** Returns whether an {@link #edit} would find and save nothing new since an agenda. It reads two refs, and never writes. */
-    public boolean isSettled(LedgerSnapshot agenda, boolean savesCursor) {
-        BlobId head = agenda.head().commit().id();
-        boolean isSaved = agenda.records().header().getCursor().getCommit().equals(RecordIds.bytes(head));
+    /** Returns whether an {@link #edit} would find and save nothing new since a snapshot. It reads two refs, and never writes. */
+    public boolean isSettled(LedgerSnapshot snapshot, boolean savesCursor) {
+        BlobId head = snapshot.head().commit().id();
+        boolean isSaved = snapshot.records().position().cursor().commit().equals(RecordIds.bytes(head));
         if ((savesCursor && !isSaved)
-                || agenda.records().header().getIncomplete()
-                || !agenda.clock().isValidAt(clock().instant())
+                || snapshot.records().position().isIncomplete()
+                || !snapshot.clock().isValidAt(clock().instant())
                 || !refresh().commit().id().equals(head)) {
             return false;
         }
         LedgerRecords stored = side.read();
-        return stored != null && stored.storedId().equals(agenda.records().storedId());
+        return stored != null && stored.storedId().equals(snapshot.records().storedId());
     }
 
     /** Reads whether the stored policy has waves. */
@@ -333,39 +264,29 @@ public final class Ledger {
         return side.read(stored -> stored != null && stored.hasWaves());
     }
 
-    /** Reads the settings for agents; returns null if the records are gone, or belong to another reconciler now. */
+    /** Reads the settings for agents; returns null if there are none, or if the records are gone or belong to another reconciler now. */
     public @Nullable AgentSettings readAgentSettings() {
         LedgerRecords stored = side.read();
-        return stored != null && subject.equals(LedgerSubject.of(stored))
-                ? AgentSettings.of(stored.header().getAgents())
+        return stored != null && stored.hasAgents() && subject.equals(LedgerSubject.of(stored)) ? stored.settings().requireAgents().settings()
                 : null;
     }
 
-    /** Compares the statement of an agent with the records of an agenda; returns null if these need no edit. */
+    /** Compares the statement of an agent with the records of a snapshot; returns null if these need no edit. */
     public StatementCheck.@Nullable Finding check(
-            LedgerSnapshot agenda, String path, AgentStatement statement, boolean hasTwin) {
-        return new StatementCheck(repository, agenda.records()).of(path, statement, hasTwin);
+            LedgerSnapshot snapshot, String path, AgentStatement statement, boolean hasSecondAgent) {
+        return new StatementCheck(repository, snapshot.records()).of(path, statement, hasSecondAgent);
     }
 
     /** Returns the input of an agent's call once more, without its reads; null if the call is not open, or its commit is gone. */
     public @Nullable AgentAssignment readFetched(String path, long number) {
         return side.<@Nullable AgentAssignment>read(records -> {
             TargetState row = records == null ? TargetState.applied(path) : records.state(path);
-            CallState.Fetched fetched =
-                    row.call() instanceof CallState.Running open && open.number() == number ? open.fetched() : null;
-            if (records == null || fetched == null) {
+            if (records == null || !(row.call() instanceof CallState.Running call) || call.number() != number) {
                 return null;
             }
-            CommitState state = stateOf(fetched);
-            var attempt = new Assignment.Attempt(
-                    number, row.trouble().attempts(), false, records.header().getCallsNative());
-            CallLimits limits = AgentSettings.of(records.header().getAgents()).limits();
-            return state == null
-                    ? null
-                    : new AgentAssignment(
-                            new Assignment(this, state, records.result(path), row, attempt, true),
-                            new AgentSettings(fetched.reads(), fetched.readsReferences(), fetched.isSealed(), limits),
-                            false);
+            CallState.Fetched fetched = call.fetched();
+            CommitState state = fetched == null ? null : stateOf(fetched);
+            return state == null ? null : AgentAssignment.ofFetched(context(), records, row, call, state);
         });
     }
 
@@ -395,11 +316,17 @@ public final class Ledger {
     }
 
     /** Edits the records without a look at the branch, which may be gone. */
-    void commit(Consumer<LedgerRecords> edits) {
-        LedgerRecords unused = side.commit(records -> {
+    LedgerRecords commit(Consumer<LedgerRecords> edits) {
+        return side.commit(records -> {
             edits.accept(records);
             return records;
         });
+    }
+
+    /** Reads the records; returns null if there are none. */
+    @Nullable
+    LedgerRecords read() {
+        return side.read();
     }
 
     /** Reads the head of the branch from the store. */
@@ -410,18 +337,14 @@ public final class Ledger {
     /** Moves the cursor of records to a head, or to a newer one if the records are ahead of it. */
     LedgerEdit compare(LedgerRecords records, BranchHead head) {
         CommitState state = stateOf(head);
-        if (records.header().hasCursor() && !state.continues(records.header().getCursor())) {
+        if (records.position().cursor().exists() && !state.continues(records.position().cursor())) {
             state = stateOf(refresh());
         }
-        HeadComparison comparison = new HeadComparison(repository, records, state, merges, branches.deadlines());
-        comparison.run(recent::get);
-        LedgerEdit edit = new LedgerEdit(this, records, comparison);
-        WaveClock unused = edit.settled();
-        if (records.hasAgents()) {
-            NewReads.repeatCalls(edit, DeclaredReads.of(records.header()));
-            edit.useForm(records.header().getNativeForm());
-        }
-        return edit;
+        return LedgerEdit.begin(context(), records, state, merges, branches.deadlines(), recent::get);
+    }
+
+    private InstanceContext context() {
+        return new InstanceContext(repository, views, options);
     }
 
     CommitState stateOf(BranchHead head) {
@@ -438,17 +361,6 @@ public final class Ledger {
         return subject.branch();
     }
 
-    /** Returns the reads of this instance's driver; null if it chooses its own. */
-    @Nullable
-    DeclaredReads reads() {
-        return policy.reads();
-    }
-
-    /** Returns whether the program of this instance reads the native form. */
-    boolean isNative() {
-        return policy.isNative();
-    }
-
     LedgerSubject subject() {
         return subject;
     }
@@ -457,7 +369,4 @@ public final class Ledger {
         return repository;
     }
 
-    Views views() {
-        return views;
-    }
 }

@@ -5,11 +5,12 @@ import io.revtree.CorruptObjectException;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.workflow.reconciler.due.CommitState;
-import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.internal.workflow.lease.LeaseRef;
+import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.edit.CopiedLedger;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.OwnTargetIndex;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.store.BlobId;
 import java.lang.ref.SoftReference;
 import java.time.Instant;
@@ -92,7 +93,7 @@ final class LedgerReader {
     }
 
     private LedgerRecords registered(@Nullable LedgerRecords records) {
-        if (records == null || !records.isRegistered()) {
+        if (records == null || !records.settings().isRegistered()) {
             throw ledgers.unknown(name);
         }
         return records;
@@ -116,15 +117,15 @@ final class LedgerReader {
             if (last != null
                     && last.records.equals(records.storedId())
                     && last.head.equals(head.commit().id())
-                    && last.report.isComplete()
+                    
                     && last.report.isValidAt(of.clock().instant())
                     && last.isCopy == isCopy) {
                 return last.report;
             }
             if (isCopy) {
-                records.markAsCopy(repository.now());
+                CopiedLedger.mark(records, repository.now());
             }
-            CommitState state = of.compare(records, head).head();
+            CommitState state = of.compare(records, head).targets().head();
             LedgerReport report = new LedgerReport(name, records, records.clock(repository.now()), state, null);
             known = new Known(records.storedId(), state.commit().id(), isCopy, report);
             return report;

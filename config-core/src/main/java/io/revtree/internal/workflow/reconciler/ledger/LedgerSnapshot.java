@@ -2,18 +2,19 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.reconciler.call.AwaitedRequest;
-import io.revtree.internal.workflow.reconciler.device.Handovers;
+import io.revtree.internal.workflow.reconciler.call.SoakedWave;
+import io.revtree.internal.workflow.reconciler.device.CallGate;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
-import io.revtree.internal.workflow.reconciler.plan.RolloutState;
-import io.revtree.internal.workflow.reconciler.report.LedgerReport;
+import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
+import io.revtree.internal.workflow.reconciler.report.PauseText;
 import io.revtree.internal.workflow.reconciler.report.RolloutReport;
+import io.revtree.internal.workflow.reconciler.rollout.WaveProgress;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.state.CallState;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.internal.workflow.reconciler.stored.WaveClock;
-import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -22,7 +23,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The due targets in one committed state of the records, from which the holder of the lease picks its calls. Immutable. */
+/** One committed state of a ledger, as an instance needs it to pick its next calls: the due targets, the pause, and the wave to check. Immutable. */
 public final class LedgerSnapshot {
 
     /** The kind of a target's next call. */
@@ -45,7 +46,7 @@ public final class LedgerSnapshot {
      * @param openLease the number of the lease under which that call has begun
      * @param openTimeout the time-out of that call
      * @param isUrgent whether it is due because a commit was rolled back, so that no brake holds it
-     * @param isFree whether it needs no wave, as on the way back, so that it must not wait for the calls of one
+     * @param isFree whether it needs no wave, as after a revert, so that it must not wait for the calls of one
      */
     public record Entry(
             Kind kind,
@@ -58,27 +59,9 @@ public final class LedgerSnapshot {
             boolean isUrgent,
             boolean isFree) {}
 
-    /**
-     * A wave that waits for its check.
-     *
-     * @param members their number. A verdict may be about one that has left since
-     * @param soakSince tells one soak of the wave from another, so that a late verdict passes nothing
-     */
-    public record SoakedWave(long number, long members, long soakSince) {
-        static @Nullable SoakedWave of(LedgerRecords records, WaveClock clock) {
-            var plan = records.header().getStagingOrBuilder().getPlan();
-            RolloutState rolloutState = records.rolloutState();
-            return records.policy().getHasCheck()
-                            && rolloutState.members > 0
-                            && plan.getAwaited() == 0
-                            && clock.hasSoaked()
-                    ? new SoakedWave(rolloutState.lastWave, rolloutState.members, plan.getSoakSince())
-                    : null;
-        }
-    }
-
     private final LedgerRecords records;
     private final WaveClock clock;
+    private final CallGate gate;
     private final CommitState head;
 
     /** @param head the state with which the records were compared, which their cursor may lag behind */
@@ -86,6 +69,7 @@ public final class LedgerSnapshot {
         this.clock = clock;
         this.records = records;
         this.head = head;
+        this.gate = new CallGate(records, clock);
     }
 
     LedgerRecords records() {
@@ -107,7 +91,7 @@ public final class LedgerSnapshot {
 
     /** Returns the names of the halts and brakes that last, which cost less than their reasons. */
     public List<String> alarms() {
-        return records.header().getRaisedList();
+        return records.alarms().raised();
     }
 
     /** Returns why a roll-out is halted; null if none is. */
@@ -117,59 +101,59 @@ public final class LedgerSnapshot {
 
     /** Returns the wave that waits for the check; null for none. */
     public @Nullable SoakedWave soakedWave() {
-        return SoakedWave.of(records, clock);
+        return WaveProgress.soakedWave(records, clock);
     }
 
     /** Returns the input of that check. A removed or a failing device would fail any check. */
     public List<String> targetsToCheck() {
-        return head.readingAhead(records.rolloutState().targetsToCheck(), records)
+        return head.readingAhead(records.rollouts().targetsToCheck(), records)
                 .filter(path -> {
-                    Result last = records.result(path);
-                    return last != null && !last.getFailed();
+                    CallResult last = records.result(path);
+                    return last != null && !last.hasFailed();
                 })
                 .toList();
     }
 
-    /** Returns whether {@link AgentEdit#missSilent} would find a target. */
+    /** Returns whether {@link AgentEdit#markSilentAbsent} would find a target. */
     public boolean hasSilentAgents(Instant now) {
         return AgentEdit.silent(records, CommitObject.micros(now)).findAny().isPresent();
     }
 
-    /** Passes on the targets whose agents are sought otherwise than in an earlier agenda, or all sought ones for null. */
-    public void soughtSince(@Nullable LedgerSnapshot earlier, BiConsumer<String, AwaitedRequest> changes) {
-        records.sightings().changesSince(earlier == null ? null : earlier.records.sightings(), changes);
+    /** Passes on the targets whose awaited requests differ from an earlier snapshot, or all with such a request for null. */
+    public void awaitedRequestsSince(@Nullable LedgerSnapshot earlier, BiConsumer<String, AwaitedRequest> changes) {
+        records.agents().changesSince(earlier == null ? null : earlier.records.agents(), changes);
     }
 
     public Duration waveTimeout() {
-        return Duration.of(records.policy().getWaveTimeout(), ChronoUnit.MICROS);
+        return Duration.of(records.settings().waves().timeoutMicros(), ChronoUnit.MICROS);
     }
 
     public AgentSettings agentSettings() {
-        return AgentSettings.of(records.header().getAgents());
+        return records.settings().requireAgents().settings();
     }
 
-    /** Returns how many calls of agents, at any server, count for the rate since an earlier agenda. */
+    /** Returns how many calls of agents, at any server, count for the rate since an earlier snapshot. */
     public long ratedSince(LedgerSnapshot earlier) {
         return Math.max(
-                0, records.header().getRated() - earlier.records.header().getRated());
+                0, records.counter().ratedCalls() - earlier.records.counter().ratedCalls());
     }
 
     public boolean isPaused() {
-        return records.header().getPause() != Header.Pause.NONE;
+        return records.pause().isPaused();
     }
 
     /** Returns whether urgent targets may be called, as they may during the pause of a brake. */
     public boolean passesUrgent() {
-        return records.passesUrgent();
+        return records.pause().allowsUrgentCalls();
     }
 
     /** Returns why the reconciler is paused; null if it is not. */
     public @Nullable String whyPaused(String name) {
-        return LedgerReport.whyPaused(name, records);
+        return PauseText.forAdmin(name, records);
     }
 
     /**
-     * Passes on the targets that differ from an earlier agenda, or all for null. The entry is null for a target that needs no call, is held, or waits
+     * Passes on the targets that differ from an earlier snapshot, or all for null. The entry is null for a target that needs no call, is held, or waits
      * for the removal of its old path.
      *
      * @throws io.revtree.CorruptObjectException if the earlier state has been collected
@@ -181,20 +165,18 @@ public final class LedgerSnapshot {
                 changes.accept(old.move().to(), entry(records.pending(old.move().to())));
             }
         });
-        // The window and the seats hold targets without an edit of their records.
+        // The window and the retry slots hold targets without an edit of their records.
         if (earlier != null
                 && (!Objects.equals(clock.windowOpens(), earlier.clock.windowOpens())
-                        || hasSeats() != earlier.hasSeats()
+                        || records.rollouts().hasRetrySlot() != earlier.records.rollouts().hasRetrySlot()
                         || records.hasWaves() != earlier.records.hasWaves())) {
-            records.pending()
-                    .filter(row -> records.isHeld(row, clock) != earlier.records.isHeld(row, earlier.clock))
+            records.targets().all()
+                    .filter(row -> gate.isHeld(row) != earlier.gate.isHeld(row))
                     .forEach(row -> changes.accept(row.path(), entry(row)));
         }
     }
 
-    private boolean hasSeats() {
-        return records.rolloutState().seats > 0;
-    }
+    
 
     private static Kind kind(TargetState row) {
         if (row.isRemoved() || row.move().vacates()) {
@@ -204,7 +186,7 @@ public final class LedgerSnapshot {
     }
 
     private @Nullable Entry entry(@Nullable TargetState row) {
-        if (row == null || row.waits() || records.isHeld(row, clock) || Handovers.isWaiting(records, row)) {
+        if (row == null || !gate.allows(row)) {
             return null;
         }
         CallState.Running open = row.call() instanceof CallState.Running running ? running : null;

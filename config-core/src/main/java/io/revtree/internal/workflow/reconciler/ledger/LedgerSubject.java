@@ -2,8 +2,8 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
+import io.revtree.internal.workflow.reconciler.settings.StoredSettings;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.HeaderOrBuilder;
 
 /**
  * The facts of a reconciler that never change. LedgerRecords with other ones belong to another reconciler of the same name.
@@ -13,9 +13,9 @@ import io.revtree.ledger.LedgerProtos.HeaderOrBuilder;
 record LedgerSubject(String pattern, String branch, long agentsSince) {
 
     static LedgerSubject of(LedgerRecords records) {
-        HeaderOrBuilder header = records.header();
-        return new LedgerSubject(
-                header.getPattern(), header.getBranch(), header.getAgents().getRegistered());
+        StoredSettings settings = records.settings();
+        StoredSettings.ForAgents agents = settings.agents();
+        return new LedgerSubject(settings.pattern(), settings.branch(), agents == null ? 0 : agents.since());
     }
 
     boolean hasAgents() {
@@ -25,7 +25,7 @@ record LedgerSubject(String pattern, String branch, long agentsSince) {
     /** Throws {@link ReconcilerException} unless some records have this subject. */
     void checkIsOf(String name, LedgerRecords records) {
         LedgerSubject stored = of(records);
-        if (!records.isRegistered()) {
+        if (!records.settings().isRegistered()) {
             throw forgotten(name);
         } else if (!stored.pattern.equals(pattern) || !stored.branch.equals(branch)) {
             throw taken(

@@ -11,8 +11,8 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.MigrationCheck;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.PauseState;
 import io.revtree.internal.workflow.records.Workflow;
-import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.function.Predicate;
@@ -42,7 +42,7 @@ public final class LedgerWorkflow implements Workflow {
                 LedgerRecords stored = ledgers.reader(name).side().read();
                 if (stored != null
                         && (stored.hasWaves() || stored.hasAgents())
-                        && stored.header().getBranch().equals(branch.name())) {
+                        && stored.settings().branch().equals(branch.name())) {
                     LedgerReport report = ledgers.reader(name).ask((newest, holder) -> newest);
                     vacated.forEach(place -> report.admitMove(from, place));
                 }
@@ -62,12 +62,12 @@ public final class LedgerWorkflow implements Workflow {
     public void admitMigration(Branch branch, BranchHead head, Tree tree, BlobId schema) {
         for (String name : ledgers.names()) {
             boolean unused = Ledger.sideBranch(repository, name).read(records -> {
-                if (records == null || !records.header().getBranch().equals(branch.name())) {
+                if (records == null || !records.settings().branch().equals(branch.name())) {
                     return false;
                 }
                 if (Ledger.lease(repository, name).read() == null) {
                     // LedgerRecords without a lease are a copy, which counts as paused before any instance stores that.
-                    records.header().setPause(Header.Pause.COPY);
+                    records.pause().pause(PauseState.Reason.COPY);
                 }
                 MigrationCheck.of(repository, branch, head, tree, schema).admit(name, records);
                 return true;

@@ -18,14 +18,16 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.reconciler.due.Alarms;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.MoveHistory;
+import io.revtree.internal.workflow.reconciler.edit.InstanceContext;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.report.Progress;
 import io.revtree.internal.workflow.reconciler.report.RolloutConditions;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Alarm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +45,12 @@ public final class Ledgers {
 
     private final Repository repository;
     private final Branches branches;
-    private final Ledger.Views views;
+    private final InstanceContext.Views views;
     private final Map<String, LedgerReader> readers = new ConcurrentHashMap<>();
 
     private volatile MoveHistory.Merges merges = Map::of;
 
-    public Ledgers(Repository repository, Branches branches, Ledger.Views views) {
+    public Ledgers(Repository repository, Branches branches, InstanceContext.Views views) {
         this.repository = repository;
         this.branches = branches;
         this.views = views;
@@ -70,7 +72,7 @@ public final class Ledgers {
             String pattern,
             String branch,
             Class<? extends Message> type,
-            InstanceOptions policy,
+            InstanceOptions options,
             @Nullable AgentSettings agents) {
         repository.checkOpen();
         if (!NAME.matcher(name).matches()) {
@@ -88,8 +90,8 @@ public final class Ledgers {
         }
         Ledger ledger =
                 ledger(name, new LedgerSubject(targets.toString(), branch, agents == null ? 0 : agentsSince(name)));
-        policy.check(targets, ledger.stateOf(head));
-        ledger.register(policy, agents);
+        LedgerRegistration.check(options, targets, ledger.stateOf(head));
+        ledger.start(options, agents);
         return ledger;
     }
 
@@ -148,7 +150,7 @@ public final class Ledgers {
      */
     public Progress progress(String name, CommitObject commit) {
         try {
-            return reader(name).ask((report, holder) -> report.progress(repository, commit, branches.deadlines()));
+            return reader(name).ask((report, holder) -> report.arrivals().progress(repository, commit, branches.deadlines()));
         } catch (ReconcilerException e) {
             return Progress.UNKNOWN;
         }
@@ -176,12 +178,16 @@ public final class Ledgers {
     /** Returns the last alarms of a reconciler, the oldest first. Release 0.3 records none for its brakes, so this call does. */
     public List<Alarm> alarms(String name) {
         SideBranch<LedgerRecords> side = reader(name).side();
-        if (side.read(stored ->
-                stored != null && Alarms.raise(stored, repository::now).isEdited())) {
+        if (side.read(stored -> stored != null && lacksAlarm(stored))) {
             LedgerRecords unused = side.commitIfExists(same -> same);
         }
         return side.read(
-                stored -> stored == null ? List.of() : stored.alarms().all().toList());
+                stored -> stored == null ? List.of() : stored.alarms().all());
+    }
+
+    private boolean lacksAlarm(LedgerRecords records) {
+        Alarms.raise(records, repository::now);
+        return records.isEdited();
     }
 
     public List<String> names() {
@@ -232,7 +238,7 @@ public final class Ledgers {
         // A holder of this release takes the waves over in the transaction that records its number.
         if (earlier != null
                 && seen != null
-                && seen.number() == earlier.header().getLease()
+                && seen.number() == earlier.counter().lease()
                 && lease.livingHolder(seen) != null) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
@@ -246,7 +252,7 @@ public final class Ledgers {
     @Nullable
     LedgerRecords wavesOfRelease04(String name) {
         LedgerRecords stored = reader(name).side().read();
-        return stored != null && stored.hasWaves() && !stored.hasPlan() ? stored : null;
+        return stored != null && stored.release04().exist() ? stored : null;
     }
 
     ReconcilerException unknown(String name) {

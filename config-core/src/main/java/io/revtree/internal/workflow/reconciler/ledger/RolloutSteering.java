@@ -7,17 +7,21 @@ import io.revtree.FaultKind;
 import io.revtree.InvalidPathException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.ReconcilerException;
-import io.revtree.internal.workflow.reconciler.device.Handovers;
-import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.device.CallGate;
+import io.revtree.internal.workflow.reconciler.device.PendingMoves;
+import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
+import io.revtree.internal.workflow.reconciler.due.TargetListing;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
+import io.revtree.internal.workflow.reconciler.edit.TargetEdits;
 import io.revtree.internal.workflow.reconciler.plan.Planner;
-import io.revtree.internal.workflow.reconciler.report.LedgerReport;
+import io.revtree.internal.workflow.reconciler.plan.RolloutEvent;
 import io.revtree.internal.workflow.reconciler.report.RolloutReport;
-import io.revtree.internal.workflow.reconciler.stored.WaveClock;
+import io.revtree.internal.workflow.reconciler.report.TargetReport;
+import io.revtree.internal.workflow.reconciler.rollout.WaveProgress;
 import io.revtree.internal.workflow.reconciler.state.CallPermit;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.Rollout;
 import java.util.ArrayList;
@@ -42,8 +46,8 @@ final class RolloutSteering {
     void pass(long number, int wave) {
         LedgerSnapshot unused = edit((edit, planner) -> {
             boolean isPresent = open(edit).stream().anyMatch(each -> each.number() == number && each.wave() == wave);
-            if (isPresent && planner.skip(number)) {
-                edit.rollouts().ifPresent(RolloutEdit::openWave);
+            if (isPresent && planner.waves().skip(number)) {
+                edit.waves().ifPresent(WaveProgress::openWave);
             } else if (!hasRun) {
                 throw refusal(
                         isPresent
@@ -55,20 +59,13 @@ final class RolloutSteering {
         });
     }
 
-    private List<Rollout> open(LedgerEdit edit) {
-        return new RolloutReport(ledger.name(), edit.records(), edit.settled()).open();
+    private List<Rollout> open(TargetEdits edit) {
+        return new RolloutReport(ledger.name(), edit.records(), edit.gate().clock()).open();
     }
 
     void stop(String author) {
         LedgerSnapshot unused = edit((edit, planner) -> {
-            // The commits that wait for a first wave stop too.
-            planner.beginBatches(
-                    0,
-                    edit.records().rolloutState().staged().stream()
-                            .filter(carrier -> !carrier.isAbsent())
-                            .map(RolloutTarget::path)
-                            .toList(),
-                    change -> true);
+            planner.beginWaitingRollouts();
             List<Rollout> open = open(edit);
             if (open.isEmpty()) {
                 throw refusal("has no open roll-out; revtree pause " + ledger.name() + " stops all calls");
@@ -87,10 +84,10 @@ final class RolloutSteering {
             String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
             if (place.equals("/")) {
                 free(edit, planner, place, dueSince);
-                List.copyOf(records.rolloutState().carriers.keySet()).forEach(planner::free);
+                records.rollouts().targets().forEach(target -> planner.handle(target.path(), RolloutEvent.OfAdmin.FREED));
                 planner.endHalts();
-            } else if (records.targetsAt(place, "", false, 1).isEmpty()) {
-                throw LedgerReport.notATarget(ledger.name(), records, place);
+            } else if (!TargetListing.hasAny(records, place)) {
+                throw TargetReport.notATarget(ledger.name(), records, place);
             } else {
                 free(edit, planner, place, dueSince);
             }
@@ -98,17 +95,17 @@ final class RolloutSteering {
         return withCommits(dueSince, after);
     }
 
-    /** A canary stays in its wave, unless it has a newer state to get or its agent has not fetched the call. */
-    private static void free(LedgerEdit edit, Planner planner, String place, Map<String, Long> dueSince) {
+    /** Frees the targets at a place that wait or are running. An applied canary stays in its wave, unless it has a newer state to get. */
+    private static void free(TargetEdits edit, Planner planner, String place, Map<String, Long> dueSince) {
         LedgerRecords records = edit.records();
-        WaveClock clock = edit.settled();
-        for (String target : records.targetsAt(place, "", true, Long.MAX_VALUE)) {
+        CallGate gate = edit.gate();
+        for (String target : TargetListing.pending(records, place)) {
             TargetState row = records.state(target);
-            boolean waits = records.isHeld(row, clock)
-                    || (!row.permit().isFree() && records.isAbsent(row))
+            boolean waits = gate.isHeld(row)
+                    || (!row.permit().isFree() && TargetPresence.isAbsent(records, row))
                     || (records.hasAgents() && row.permit() == CallPermit.ADMITTED);
             if (waits || row.isRunning()) {
-                Handovers.connected(records, target).forEach(each -> planner.free(each.path()));
+                PendingMoves.connected(records, target).forEach(each -> planner.handle(each.path(), RolloutEvent.OfAdmin.FREED));
             }
             if (waits) {
                 dueSince.put(target, row.since());
@@ -116,10 +113,10 @@ final class RolloutSteering {
         }
     }
 
-    private FreedTargets withCommits(Map<String, Long> dueSince, LedgerSnapshot agenda) {
-        Timeline timeline = new Timeline(ledger.repository(), agenda.head());
+    private FreedTargets withCommits(Map<String, Long> dueSince, LedgerSnapshot snapshot) {
+        Timeline timeline = new Timeline(ledger.repository(), snapshot.head());
         long oldest = dueSince.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
-        long next = agenda.head().commit().sequence();
+        long next = snapshot.head().commit().sequence();
         long end = Math.max(Math.max(1, oldest), next - COMMITS_SEARCHED_MAX);
         List<CommitId> commits = new ArrayList<>();
         try {
@@ -128,7 +125,7 @@ final class RolloutSteering {
                 if (step == null) {
                     break;
                 }
-                if (step.affected(agenda.records()).stream()
+                if (step.affected(snapshot.records()).stream()
                         .anyMatch(path -> dueSince.getOrDefault(path, Long.MAX_VALUE) <= step.sequence())) {
                     commits.add(new CommitId(step.after().commit().id()));
                 }
@@ -139,11 +136,9 @@ final class RolloutSteering {
         return new FreedTargets(dueSince.size(), List.copyOf(commits), next < oldest);
     }
 
-    private LedgerSnapshot edit(BiConsumer<LedgerEdit, Planner> edits) {
+    private LedgerSnapshot edit(BiConsumer<TargetEdits, Planner> edits) {
         return ledger.edit(false, edit -> {
-            edits.accept(
-                    edit,
-                    edit.carriers()
+            edits.accept(edit.targets(), edit.targets().rollouts()
                             .orElseThrow(() -> refusal("has no waves; start it with --waves"))
                             .planner());
             hasRun = true;

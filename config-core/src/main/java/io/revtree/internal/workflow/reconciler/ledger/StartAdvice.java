@@ -1,6 +1,7 @@
 package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.ConfigException;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,7 +16,7 @@ final class StartAdvice {
     /** @param stored the records before this start; null for a new reconciler */
     static void log(Ledger ledger, @Nullable LedgerRecords stored, InstanceOptions given) {
         String name = ledger.name();
-        if ((stored == null || stored.header().getIdentity().isEmpty()) && !given.decidesIdentity()) {
+        if ((stored == null || stored.settings().identity().isEmpty()) && !given.decidesIdentity()) {
             LOG.warn(
                     "Reconciler {}: it has NO IDENTITY. If its driver finds a device by a field, give --identity FIELD, or replacing a node wipes its device; otherwise give --identity none",
                     name);

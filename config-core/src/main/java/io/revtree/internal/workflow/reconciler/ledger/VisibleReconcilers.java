@@ -17,11 +17,10 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.edit.Brakes;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.ReachedTargets;
 import io.revtree.internal.workflow.reconciler.report.RolloutReport;
-import io.revtree.internal.workflow.reconciler.state.TargetEvent;
-import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.status.Arrival;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
@@ -72,7 +71,7 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
                 .filter(name -> ledgers.reader(name)
                         .side()
                         .read(stored -> stored != null
-                                && (stored.header().getDisputed() > 0 || RolloutReport.mayBeHalted(stored))))
+                                && (stored.targets().counts().disputed() > 0 || RolloutReport.mayBeHalted(stored))))
                 .toList();
     }
 
@@ -80,24 +79,24 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
     public ReconcilerStatus status(String name) {
         return ledgers.reader(name)
                 .ask((report, holder) ->
-                        shown(report).status(holder.instance(), holder.lastSeen(), repository.writeProblem()));
+                        shown(report).status().of(holder.instance(), holder.lastSeen(), repository.writeProblem()));
     }
 
     @Override
     public List<TargetStatus> targets(String name, TargetQuery query) {
-        return ledgers.reader(name).ask((report, holder) -> shown(report).targets(query, holder.instance() != null));
+        return ledgers.reader(name).ask((report, holder) -> shown(report).targets().page(query, holder.instance() != null));
     }
 
     @Override
     public @Nullable TargetStatus target(String name, String path) {
         return ledgers.reader(name)
-                .ask((report, holder) -> Optional.ofNullable(shown(report).target(path, holder.instance() != null)))
+                .ask((report, holder) -> Optional.ofNullable(shown(report).targets().of(path, holder.instance() != null)))
                 .orElse(null);
     }
 
     @Override
     public Unsent unsent(String name, String path) {
-        return ledgers.reader(name).ask((report, holder) -> shown(report).unsent(path));
+        return ledgers.reader(name).ask((report, holder) -> shown(report).targets().unsent(path));
     }
 
     @Override
@@ -106,7 +105,7 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
         // They are resolved first, so that the head of the report is not older.
         List<CommitObject> commits = revisions.stream().map(repository::find).toList();
         return reader.ask(
-                (report, holder) -> shown(report).arrivals(repository, commits, this::isShown, branches.deadlines()));
+                (report, holder) -> shown(report).arrivals().of(repository, commits, this::isShown, branches.deadlines()));
     }
 
     /** Returns the targets that commits have made due, as far as they are known. */
@@ -115,7 +114,7 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
         List<CommitObject> commits =
                 ids.stream().map(id -> repository.find(id.toString())).toList();
         return reader.ask((report, holder) ->
-                shown(report).ownTargets(repository, commits, reader.ownTargets(), branches.deadlines()));
+                shown(report).arrivals().ownTargets(repository, commits, reader.ownTargets(), branches.deadlines()));
     }
 
     /** Returns the largest groups of failures of each reconciler. */
@@ -143,7 +142,7 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
                 ledgers.reader(name)
                         .side()
                         .read(stored -> Optional.ofNullable(stored)
-                                .filter(records -> records.header().getBranch().equals(commit.branch()))
+                                .filter(records -> records.settings().branch().equals(commit.branch()))
                                 .map(records -> ReachedTargets.of(repository, head, commit)
                                         .count(name, records, visible, moves)))
                         .ifPresent(all::add);
@@ -179,23 +178,12 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
     @Override
     public void pause(String name, String author) {
         CommitInfo.checkAuthor(author);
-        ledgers.toEdit(name)
-                .commit(records ->
-                        records.header().setPause(Header.Pause.OPERATOR).setPausedBy(author));
+        ledgers.toEdit(name).commit(records -> records.pause().pauseBy(author));
     }
 
     @Override
     public void resume(String name) {
-        ledgers.toEdit(name).commit(records -> {
-            Header.Pause pause = records.header().getPause();
-            if (pause == Header.Pause.NONE) {
-                return;
-            }
-            // Only the pause of their own brake has told the operator about the removals.
-            records.pending()
-                    .forEach(row -> records.put(row.after(new TargetEvent.Resumed(pause == Header.Pause.REMOVALS))));
-            records.header().clearPause().clearPausedBy();
-        });
+        ledgers.toEdit(name).commit(records -> new Brakes(records).resume());
     }
 
     @Override

@@ -1,6 +1,5 @@
 /**
- * The transactions on the records of reconcilers: comparisons, calls and roll-outs. Start at {@code LedgerEdit}. This package calls no
- * device and starts no thread; {@code config-reconciler} does, and is the only other module that may use it.
+ * The ledgers of an open tree in its store: their registration, their transactions, and the requests of operators. Start at {@code Ledger}.
  */
 @NullMarked
 package io.revtree.internal.workflow.reconciler.ledger;

@@ -5,7 +5,10 @@ import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A function that keeps its last result. Neighbouring carriers mostly share one list of changes, so a fleet costs one call. Not thread-safe. */
+/**
+ * A function of a list of changes that keeps its last result. Neighbouring targets mostly have the same changes, so a whole fleet costs one
+ * call of the function. Not thread-safe.
+ */
 public final class ChangesCache<R> implements Function<List<Change>, R> {
 
     private final Function<List<Change>, R> function;
@@ -16,14 +19,16 @@ public final class ChangesCache<R> implements Function<List<Change>, R> {
         this.function = function;
     }
 
-    /** Passes on the changes of some carriers, once for equal neighbours, with their number. */
+    /** Calls an action once for each run of neighbouring targets with equal changes, with the length of the run. */
     static void forEachRun(
-            List<RolloutTarget> carriers, Function<RolloutTarget, List<Change>> changes, ObjLongConsumer<List<Change>> action) {
-        for (int from = 0, to = 0; from < carriers.size(); from = to) {
-            List<Change> same = changes.apply(carriers.get(from));
+            List<RolloutTarget> targets,
+            Function<RolloutTarget, List<Change>> changes,
+            ObjLongConsumer<List<Change>> action) {
+        for (int from = 0, to = 0; from < targets.size(); from = to) {
+            List<Change> same = changes.apply(targets.get(from));
             do {
                 to++;
-            } while (to < carriers.size() && same.equals(changes.apply(carriers.get(to))));
+            } while (to < targets.size() && same.equals(changes.apply(targets.get(to))));
             action.accept(same, to - from);
         }
     }

@@ -3,42 +3,46 @@ package io.revtree.internal.workflow.reconciler.plan;
 import java.util.List;
 
 /**
- * The end of a trial that a target has not passed. It lasts until the target passes.
+ * The record of a call with which a target has not passed. The target keeps it until it passes. Immutable.
  *
  * @param changes those that its device may have received
  * @param wave the number of the last wave at that time
  */
-public record Failure(Cause cause, Weight weight, List<Change> changes, long wave) {
+public record Failure(Cause cause, Handling handling, List<Change> changes, long wave) {
 
-    /** The reason for a failure or a halt. */
+    /** The reason why the target has not passed. */
     public enum Cause {
-        /** The trial has no verdict: the target changed meanwhile, or an admin stopped the roll-out. */
+        /** The call got no verdict, as when a commit changed the target during its soak. */
         INTERRUPTED,
         REFUSED,
         /** The time of the wave ended while the target was failing, drifted or silent. It may yet return. */
-        LATE,
-        CHECK,
-        /** The device has not recovered from a value that the tree has withdrawn. Such a halt holds its places only for that author. */
-        LOST
+        TIMED_OUT,
+        CHECK_FAILED,
+        /** The device has not recovered from a value that the tree has withdrawn; see {@link RecoveryHolds}. */
+        UNRECOVERED
     }
 
-    /** The consequence of a failure. */
-    public enum Weight {
-        /** No sound target gets the changes that this one has failed with and still carries. */
-        SUSPECT,
-        /** The same, but its own halt does not hold it. */
+    /** The consequence for other targets. */
+    public enum Handling {
+        /** No healthy target gets the changes that this one has failed with and still has pending. */
+        BLOCKING,
+        /** The same, but a commit has tried to mend this target, so its own halt lets it have the next call. */
         CORRECTED,
-        /** It holds nothing, and counts against the tolerance. */
+        /** The failure holds nobody, and counts against {@code --tolerate}. */
         TOLERATED,
-        /** It holds nothing, and does not count. */
+        /** The failure holds nobody, and does not count. */
         ACCEPTED
     }
 
-    public boolean holdsNothing() {
-        return weight == Weight.TOLERATED || weight == Weight.ACCEPTED;
+    public boolean holdsNobody() {
+        return handling == Handling.TOLERATED || handling == Handling.ACCEPTED;
     }
 
-    Failure weighing(Weight other) {
+    Failure with(Handling other) {
         return new Failure(cause, other, changes, wave);
+    }
+
+    Failure with(List<Change> other) {
+        return new Failure(cause, handling, other, wave);
     }
 }

@@ -5,54 +5,70 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A hold on the carriers of some changes and places. It outlasts its targets, so that the rescue of a canary frees no bad value. Immutable.
+ * A hold on some changes, and on all other changes in their places. It does not end when its failed targets recover by other means, so that
+ * the rescue of a canary releases no bad value. Immutable.
  *
  * @param wave the number of the last wave when it began
  * @param reason the words for operators, without values
  * @param error the output of the check; empty for another cause
- * @param changes by their ids
- * @param targets those that have failed; after a stop, those that have the changes
+ * @param changes the halted changes by their ids
+ * @param targets those that have failed; after a stop, those that have received the changes
  */
 public record Halt(
         long number,
         long wave,
-        Failure.Cause cause,
+        Cause cause,
         String reason,
         String error,
         Map<Long, Change> changes,
         Set<String> places,
         Set<String> targets) {
 
-    /** Returns whether an admin has caused the halt. */
-    public boolean isStop() {
-        return cause == Failure.Cause.INTERRUPTED;
+    /** The reason for a halt. */
+    public enum Cause {
+        /** An admin has stopped the roll-out. */
+        STOPPED,
+        REFUSED,
+        TIMED_OUT,
+        CHECK_FAILED,
+        /** See {@link RecoveryHolds}. Such a halt holds its places only for the authors of its changes. */
+        UNRECOVERED
     }
 
-    public boolean holds(RolloutTarget carrier) {
+    public boolean isStop() {
+        return cause == Cause.STOPPED;
+    }
+
+    public boolean holds(RolloutTarget target) {
         boolean hasChange = false;
-        for (Change change : carrier.changes()) {
+        for (Change change : target.changes()) {
             hasChange |= changes.containsKey(change.id());
         }
-        if (cause == Failure.Cause.LOST) {
-            return !targets.contains(carrier.path()) && (hasChange || sharesOrigin(carrier));
+        if (cause == Cause.UNRECOVERED) {
+            return !targets.contains(target.path()) && (hasChange || sharesAuthorAndPlace(target));
         }
-        if (targets.contains(carrier.path())) {
-            boolean isCorrected = !hasChange || (!isStop() && carrier.weighs(Failure.Weight.CORRECTED));
+        if (targets.contains(target.path())) {
+            boolean isCorrected = !hasChange || (!isStop() && target.isHandledAs(Failure.Handling.CORRECTED));
             return !isCorrected;
         }
-        return hasChange || Change.own(carrier.changes()).stream().anyMatch(change -> places.contains(change.place()));
+        return hasChange
+                || Change.primary(target.changes()).stream().anyMatch(change -> places.contains(change.place()));
     }
 
-    private boolean sharesOrigin(RolloutTarget carrier) {
-        return Change.own(carrier.changes()).stream()
+    private boolean sharesAuthorAndPlace(RolloutTarget target) {
+        return Change.primary(target.changes()).stream()
                 .filter(change -> places.contains(change.place()))
                 .anyMatch(change -> changes.values().stream()
-                        .anyMatch(lost ->
-                                lost.author() == change.author() && lost.place().equals(change.place())));
+                        .anyMatch(halted -> halted.author() == change.author()
+                                && halted.place().equals(change.place())));
     }
 
-    /** Returns the numbers of the roll-outs that are halted by it, in ascending order. */
-    public List<Long> batches() {
-        return changes.values().stream().map(Change::batch).distinct().sorted().toList();
+    /** Returns the numbers of the roll-outs that it halts, in ascending order. */
+    public List<Long> rollouts() {
+        return changes.values().stream().map(Change::rollout).distinct().sorted().toList();
+    }
+
+    Halt withError(String other) {
+        return new Halt(number, wave, cause, reason, other, changes, places, targets);
     }
 }

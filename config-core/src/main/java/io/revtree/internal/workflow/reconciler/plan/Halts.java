@@ -1,9 +1,5 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Invitation;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Stage;
-import io.revtree.internal.workflow.reconciler.plan.Failure.Cause;
-import io.revtree.internal.workflow.reconciler.plan.Failure.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,196 +17,245 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The beginnings and ends of the halts on a state. Not thread-safe. */
-record Halts(RolloutState state, WaveRules rules) {
+/** The rules by which halts begin and end. {@link Halt#holds} says which targets a halt holds. Not thread-safe. */
+final class Halts {
+
+    private final RolloutState state;
+    private final WaveRules rules;
+    private final RolloutGrouping grouping;
+    private final long head;
+
+    /** @param head the sequence of the commit from which the pending changes are computed */
+    Halts(RolloutState state, WaveRules rules, RolloutGrouping grouping, long head) {
+        this.state = state;
+        this.rules = rules;
+        this.grouping = grouping;
+        this.head = head;
+    }
+
+    /** Judges the new failures, if there are any, and ends the halts that are over. */
+    void update() {
+        List<String> failed = state.takeUnjudged();
+        if (!failed.isEmpty()) {
+            judge(failed);
+        }
+        state.reviewIfNeeded(this::review);
+    }
 
     /**
-     * Halts for the failures of the last wave that are not tolerated. Besides their number, this needs another target that has succeeded, or
-     * still may, with each change that they share: the tolerance must not let a bad value try one canary after another.
+     * Does the same before a choice. It also judges the tolerated failures of the last wave again, since the members that might still have
+     * succeeded are gone, and the changes that were withdrawn before their verdict.
+     *
+     * @return the places in which no wave may begin, because a device is still getting a revert
      */
-    void judge() {
-        List<RolloutTarget> staged = state.staged();
-        List<RolloutTarget> tolerated = staged.stream()
-                .filter(carrier -> carrier.weighs(Weight.TOLERATED))
+    Set<String> updateBeforeChoice() {
+        judge(state.takeUnjudged());
+        state.reviewIfNeeded(this::review);
+        List<RolloutTarget> withWithdrawals = state.targets().stream()
+                .filter(target -> !target.withdrawn().isEmpty())
                 .toList();
-        List<RolloutTarget> fresh = tolerated.stream()
-                .filter(carrier -> !carrier.isOnTrial()
-                        && Objects.requireNonNull(carrier.failure()).wave() == state.lastWave)
+        Set<String> recoveringPlaces = withWithdrawals.isEmpty()
+                ? Set.of()
+                : new RecoveryHolds(state, rules, head).judge(withWithdrawals, grouping);
+        state.reviewIfNeeded(this::review);
+        return recoveringPlaces;
+    }
+
+    // Beginnings
+
+    /**
+     * Halts for the failures of the last wave that cannot be tolerated.
+     *
+     * <p>With {@code --tolerate 2}, the third failure with a change halts it. So does the first one, if no other target has succeeded with that
+     * change or is still trying: otherwise a bad value would break three canaries in turn.
+     */
+    private void judge(List<String> newlyFailed) {
+        grouping.tallyFailures(newlyFailed);
+        List<RolloutTarget> all = state.needingWave();
+        List<RolloutTarget> tolerated = all.stream()
+                .filter(target -> target.isHandledAs(Failure.Handling.TOLERATED))
                 .toList();
-        if (fresh.isEmpty()) {
+        List<RolloutTarget> ofLastWave = tolerated.stream()
+                .filter(target -> !target.awaitsVerdict()
+                        && Objects.requireNonNull(target.failure()).wave() == state.lastWave())
+                .toList();
+        if (ofLastWave.isEmpty()) {
             return;
         }
-        Map<Long, Long> failures = count(tolerated.stream().map(RolloutTarget::failedWith));
-        Map<Long, Long> carriers = count(staged.stream().map(RolloutTarget::changes));
-        Map<Long, Long> successes =
-                count(staged.stream().filter(RolloutTarget::isMember).map(RolloutTarget::tried));
-        state.proofs.counts().forEach((key, count) -> successes.merge(key, count, Long::sum));
-        Predicate<Long> succeeds = key -> successes.getOrDefault(key, 0L) > 0;
-        ToLongFunction<RolloutTarget> failed = carrier -> Change.sizedKeys(carrier.failedWith()).stream()
-                .mapToLong(key -> failures.getOrDefault(key, 0L))
+        Map<ChangeGroup, Long> failures = count(tolerated.stream().map(RolloutTarget::failedWith));
+        Map<ChangeGroup, Long> pending = count(all.stream().map(RolloutTarget::changes));
+        Map<ChangeGroup, Long> successes =
+                count(all.stream().filter(RolloutTarget::isInWave).map(RolloutTarget::tried));
+        state.passed().counts().forEach((group, count) -> successes.merge(group, count, Long::sum));
+        Predicate<ChangeGroup> maySucceed = group -> successes.getOrDefault(group, 0L) > 0;
+        ToLongFunction<RolloutTarget> failedAlike = target -> ChangeGroup.sized(target.failedWith()).stream()
+                .mapToLong(group -> failures.getOrDefault(group, 0L))
                 .max()
                 .orElse(0);
-        Map<Set<String>, List<RolloutTarget>> byPlaces = new LinkedHashMap<>();
-        for (RolloutTarget carrier : fresh) {
-            Set<Long> keys = Change.sizedKeys(carrier.failedWith());
-            if (failed.applyAsLong(carrier) > rules.tolerance()
-                    || keys.stream().noneMatch(succeeds)
-                    || keys.stream().anyMatch(key -> carriers.getOrDefault(key, 0L) > 1 && !succeeds.test(key))) {
-                byPlaces.computeIfAbsent(places(carrier.failedWith()), first -> new ArrayList<>())
-                        .add(carrier);
+
+        Map<Set<String>, List<RolloutTarget>> halting = new LinkedHashMap<>();
+        for (RolloutTarget target : ofLastWave) {
+            Set<ChangeGroup> groups = ChangeGroup.sized(target.failedWith());
+            if (failedAlike.applyAsLong(target) > rules.tolerance()
+                    || groups.stream().noneMatch(maySucceed)
+                    || groups.stream()
+                            .anyMatch(group -> pending.getOrDefault(group, 0L) > 1 && !maySucceed.test(group))) {
+                halting.computeIfAbsent(places(target.failedWith()), first -> new ArrayList<>())
+                        .add(target);
             }
         }
-        byPlaces.forEach((places, group) -> {
+        halting.forEach((places, targets) -> {
             Halt same = ofThisWave(places);
-            long earlier = same == null ? 0 : same.targets().size();
-            Cause cause =
-                    group.stream().anyMatch(carrier -> carrier.hasFailed(Cause.LATE)) ? Cause.LATE : Cause.REFUSED;
-            begin(
-                    group,
-                    cause,
-                    reason(
-                            cause,
-                            earlier + group.stream().mapToLong(failed).max().orElseThrow()),
-                    "");
+            long failed = (same == null ? 0 : same.targets().size())
+                    + targets.stream().mapToLong(failedAlike).max().orElseThrow();
+            Halt.Cause cause = targets.stream().anyMatch(target -> target.hasFailed(Failure.Cause.TIMED_OUT))
+                    ? Halt.Cause.TIMED_OUT
+                    : Halt.Cause.REFUSED;
+            begin(targets, cause, reason(cause, failed), "");
         });
     }
 
-    private String reason(Cause cause, long failed) {
+    private String reason(Halt.Cause cause, long failed) {
         return failed <= rules.tolerance()
                 ? "no target has succeeded with this change, so its failure is not tolerated"
                 : failed + (failed == 1 ? " target" : " targets") + " failed"
-                        + (cause == Cause.LATE ? " or took more than " + rules.timeout() : "");
+                        + (cause == Halt.Cause.TIMED_OUT ? " or took more than " + rules.timeout() : "");
     }
 
-    private static Map<Long, Long> count(Stream<List<Change>> carried) {
-        Map<Long, Long> counts = new HashMap<>();
-        carried.forEach(changes -> Change.sizedKeys(changes).forEach(key -> counts.merge(key, 1L, Long::sum)));
+    private static Map<ChangeGroup, Long> count(Stream<List<Change>> ofTargets) {
+        Map<ChangeGroup, Long> counts = new HashMap<>();
+        ofTargets.forEach(changes -> ChangeGroup.sized(changes).forEach(group -> counts.merge(group, 1L, Long::sum)));
         return counts;
     }
 
     private static Set<String> places(List<Change> changes) {
-        return Change.own(changes).stream().map(Change::place).collect(Collectors.toSet());
+        return Change.primary(changes).stream().map(Change::place).collect(Collectors.toSet());
     }
 
-    /** Begins a halt for failed carriers, which become suspects. A rescue that was quicker than the verdict counts like a later one. */
-    void begin(List<RolloutTarget> failed, Cause cause, String reason, String error) {
-        Set<Long> commitsOfSound = state.carriers.values().stream()
-                .filter(carrier -> carrier.failure() == null)
-                .flatMap(carrier -> carrier.changes().stream())
+    /**
+     * Begins a halt for failed targets, which become blockers. A correction counts even if it precedes the halt: the target has lost a change
+     * that it failed with, or has gained one from a commit that concerns no healthy target.
+     */
+    void begin(List<RolloutTarget> failed, Halt.Cause cause, String reason, String error) {
+        Set<Long> commitsOfHealthy = state.targets().stream()
+                .filter(target -> target.failure() == null)
+                .flatMap(target -> target.changes().stream())
                 .map(Change::commit)
                 .collect(Collectors.toSet());
-        for (RolloutTarget carrier : failed) {
-            boolean isCorrected = !carrier.carriesAll(carrier.failedWith())
-                    || carrier.untried().stream().anyMatch(change -> !commitsOfSound.contains(change.commit()));
-            state.put(carrier.failed(Objects.requireNonNull(carrier.failure())
-                    .weighing(isCorrected ? Weight.CORRECTED : Weight.SUSPECT)));
+        for (RolloutTarget target : failed) {
+            boolean isCorrected = !target.hasAll(target.failedWith())
+                    || target.untried().stream().anyMatch(change -> !commitsOfHealthy.contains(change.commit()));
+            state.apply(target.path(), new RolloutEvent.Halted(isCorrected));
         }
-        add(failed.stream().map(RolloutTarget::failedWith), failed.stream().map(RolloutTarget::path), cause, reason, error);
+        add(
+                failed.stream().map(RolloutTarget::failedWith),
+                failed.stream().map(RolloutTarget::path),
+                cause,
+                reason,
+                error);
     }
 
-    /** Begins a halt for the changes of a batch. The targets that have them can still be corrected. */
-    void stop(long batch, String reason) {
+    /** Begins an admin's halt for the changes of a roll-out. The targets that have received them can still be corrected. */
+    void stop(long rollout, String reason) {
         UnaryOperator<List<Change>> own = changes ->
-                changes.stream().filter(change -> change.batch() == batch).toList();
-        List<RolloutTarget> carriers = state.staged().stream()
-                .filter(carrier -> !own.apply(carrier.changes()).isEmpty())
+                changes.stream().filter(change -> change.rollout() == rollout).toList();
+        List<RolloutTarget> targets = state.needingWave().stream()
+                .filter(target -> !own.apply(target.changes()).isEmpty())
                 .toList();
-        List<List<Change>> changes =
-                carriers.stream().map(RolloutTarget::changes).map(own).toList();
-        Stream<String> passed = state.proofs.targetsWith(
-                changes.stream().flatMap(List::stream).map(Change::batchGroup).collect(Collectors.toSet()));
-        if (!carriers.isEmpty()
-                && state.halts.values().stream()
-                        .noneMatch(halt -> halt.isStop() && halt.batches().contains(batch))) {
-            add(
-                    changes.stream(),
-                    Stream.concat(
-                            passed, carriers.stream().filter(RolloutTarget::isTouched).map(RolloutTarget::path)),
-                    Cause.INTERRUPTED,
-                    reason,
-                    "");
+        if (targets.isEmpty()
+                || state.halts().stream()
+                        .anyMatch(halt -> halt.isStop() && halt.rollouts().contains(rollout))) {
+            return;
         }
+        List<List<Change>> changes =
+                targets.stream().map(RolloutTarget::changes).map(own).toList();
+        Stream<String> passed = state.passed()
+                .in(changes.stream()
+                        .flatMap(List::stream)
+                        .map(ChangeGroup::ofRolloutInPlace)
+                        .collect(Collectors.toSet()));
+        Stream<String> exposed =
+                targets.stream().filter(RolloutTarget::isExposed).map(RolloutTarget::path);
+        add(changes.stream(), Stream.concat(passed, exposed), Halt.Cause.STOPPED, reason, "");
     }
 
-    private void add(Stream<List<Change>> carried, Stream<String> paths, Cause cause, String reason, String error) {
+    private void add(
+            Stream<List<Change>> ofTargets, Stream<String> paths, Halt.Cause cause, String reason, String error) {
         Map<Long, Change> changes = new TreeMap<>();
         Set<String> places = new TreeSet<>();
         Set<String> targets = paths.collect(Collectors.toCollection(TreeSet::new));
-        carried.forEach(each -> {
+        ofTargets.forEach(each -> {
             each.forEach(change -> changes.putIfAbsent(change.id(), change));
             places.addAll(places(each));
         });
-        Halt same = cause == Cause.INTERRUPTED ? null : ofThisWave(places);
+        Halt same = cause == Halt.Cause.STOPPED ? null : ofThisWave(places);
         if (same != null) {
             changes.putAll(same.changes());
             places.addAll(same.places());
             targets.addAll(same.targets());
         }
-        long number = same == null ? ++state.lastHalt : same.number();
-        state.halts.put(number, new Halt(number, state.lastWave, cause, reason, error, changes, places, targets));
-        state.needsReview = true;
-        state.isChoiceCurrent = false;
+        long number = same == null ? state.nextHaltNumber() : same.number();
+        state.put(new Halt(number, state.lastWave(), cause, reason, error, changes, places, targets));
     }
 
-    /** The failures of one wave in one place share a halt. Two halts would each hold the correction of the other. */
+    /** The failures of one wave in one place share a halt, since two halts would each hold the correction of the other. */
     private @Nullable Halt ofThisWave(Set<String> places) {
-        return state.halts.values().stream()
+        return state.halts().stream()
                 .filter(halt -> !halt.isStop()
-                        && halt.cause() != Cause.LOST
-                        && halt.wave() == state.lastWave
+                        && halt.cause() != Halt.Cause.UNRECOVERED
+                        && halt.wave() == state.lastWave()
                         && !Collections.disjoint(halt.places(), places))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Ends some halts, and returns whether there were any. */
-    boolean end(Predicate<Halt> isOver) {
-        List<Halt> over = state.halts.values().stream().filter(isOver).toList();
-        over.forEach(halt -> state.halts.remove(halt.number()));
-        state.isChoiceCurrent &= over.isEmpty();
-        return !over.isEmpty();
-    }
+    // Ends
 
-    /** A further edit must not end a stop, so that lasts until nothing is under way in its places. */
-    private boolean isInUse(Set<String> places) {
-        return state.carriers.values().stream()
-                .flatMap(carrier -> carrier.changes().stream())
-                .anyMatch(change -> places.contains(change.place()));
-    }
+    private void review() {
+        Set<ChangeGroup> pending = state.pendingGroups();
+        Predicate<Change> isPending = change -> pending.contains(ChangeGroup.ofValue(change));
 
-    /** Ends the halts and trials whose changes are gone, and takes back the permissions that a halt or a suspect has overtaken. */
-    void review() {
-        Set<Long> carried = state.carriedKeys();
-        end(halt -> halt.isStop() && !isInUse(halt.places()));
-        for (Halt halt : List.copyOf(state.halts.values())) {
+        // 1. A stop lasts until no change is pending in its places, so that a further edit does not end it.
+        state.endHalts(halt -> halt.isStop() && !hasPendingChange(halt.places()));
+
+        // 2. Any other halt ends, or holds less, when one of its values is withdrawn.
+        for (Halt halt : state.halts()) {
             List<Change> withdrawn = halt.changes().values().stream()
-                    .filter(change -> halt.cause() == Cause.LOST || !carried.contains(change.id()))
+                    .filter(change -> halt.cause() == Halt.Cause.UNRECOVERED || !isPending.test(change))
                     .toList();
             if (!halt.isStop() && !withdrawn.isEmpty()) {
-                new RecoveryHolds(state, rules).narrow(halt, withdrawn);
+                new RecoveryHolds(state, rules, head).narrow(halt, withdrawn);
             }
         }
-        List<RolloutTarget> staged = state.staged();
-        Holds holds = new Holds(staged, state.halts.values(), rules);
-        for (RolloutTarget carrier : staged) {
-            boolean isVoid = switch (carrier.stage()) {
-                case ADMITTED ->
-                    holds.halt(carrier) != null
-                            || (!carrier.isSuspect()
-                                    && holds.suspect(carrier) != null
-                                    && carrier.load().unit().isEmpty());
-                case CALLED, APPLIED, SUMMONED, ARRIVED ->
-                    carrier.sent().stream().noneMatch(change -> carried.contains(change.id()));
-                case WAITING, PROBED, FREE, FREE_CALLED -> false;
-            };
-            if (isVoid) {
-                state.put(carrier.interrupted(state.lastWave));
-            } else if (carrier.invitation() != Invitation.NONE
-                    && carrier.stage() != Stage.ARRIVED
-                    && (!holds.allowsProbe(carrier) || holds.suspect(carrier) != null)) {
-                state.put(carrier.with(Invitation.NONE));
+
+        // 3. Targets lose the admissions and permits that a halt or a blocker now forbids. A soak ends if all its changes are withdrawn.
+        Holds holds = new Holds(state, rules);
+        for (RolloutTarget target : state.needingWave()) {
+            WaveStage stage = target.stage();
+            boolean isInterrupted = stage instanceof WaveStage.Admitted
+                    ? mustNotBeCalled(target, holds)
+                    : (target.isInWave() || stage instanceof WaveStage.Returned)
+                            && stage.sent().stream().noneMatch(isPending);
+            if (isInterrupted) {
+                state.apply(target.path(), RolloutEvent.OfWave.INTERRUPTED);
+            } else if (stage.retryPermit() != RetryPermit.NONE
+                    && !(stage instanceof WaveStage.Returned)
+                    && (!holds.allowsRetry(target) || holds.blocker(target) != null)) {
+                state.apply(target.path(), new RolloutEvent.RetryPermitted(RetryPermit.NONE));
             }
         }
-        state.needsReview = false;
+    }
+
+    private static boolean mustNotBeCalled(RolloutTarget admitted, Holds holds) {
+        return holds.halt(admitted) != null
+                || (!admitted.isBlocker()
+                        && holds.blocker(admitted) != null
+                        && !admitted.pending().isPartOfMove());
+    }
+
+    private boolean hasPendingChange(Set<String> places) {
+        return state.targets().stream()
+                .flatMap(target -> target.changes().stream())
+                .anyMatch(change -> places.contains(change.place()));
     }
 }

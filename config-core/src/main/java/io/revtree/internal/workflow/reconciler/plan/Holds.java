@@ -1,6 +1,5 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -10,126 +9,136 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The three reasons besides the sizes for which a carrier waits: a halt, a suspect, and a lower ring. Immutable. */
+/**
+ * An index of the reasons for which a target waits, apart from the wave sizes. It shows the state at the time of its creation. Immutable.
+ *
+ * <ul>
+ *   <li>A {@link Halt} holds it.
+ *   <li>A {@linkplain RolloutTarget#isBlocker blocker} has failed with a change in one of its {@linkplain ChangeGroup#holding groups}.
+ *   <li>A <em>predecessor</em> in a lower {@link Ring} has yet to pass a change in one of these groups.
+ * </ul>
+ */
 public final class Holds {
 
     private final List<Halt> halts;
 
-    /** A suspect for each key that one has failed with and still carries. One that cannot be tried again comes first. */
-    private final Map<Long, RolloutTarget> suspects = new HashMap<>();
+    /** One blocker for each group; a stuck one if there is any. */
+    private final Map<ChangeGroup, RolloutTarget> blockers = new HashMap<>();
 
-    /** A carrier in the lowest ring for each key. A present one comes first. */
-    private final Map<Long, RolloutTarget> lowest = new HashMap<>();
+    /** One target in the lowest ring for each group; a present one if there is any. */
+    private final Map<ChangeGroup, RolloutTarget> lowest = new HashMap<>();
 
-    public Holds(List<RolloutTarget> staged, Collection<Halt> halts, WaveRules rules) {
-        this.halts = List.copyOf(halts);
-        for (RolloutTarget carrier : staged) {
-            if (carrier.isSuspect()) {
-                Change.keys(carrier.unresolved())
-                        .forEach(key -> suspects.merge(key, carrier, (one, other) -> isStuck(one) ? one : other));
+    public Holds(RolloutState state, WaveRules rules) {
+        this.halts = state.halts();
+        BinaryOperator<RolloutTarget> lower =
+                BinaryOperator.minBy(Comparator.comparing(RolloutTarget::ring).thenComparing(RolloutTarget::isAbsent));
+        for (RolloutTarget target : state.needingWave()) {
+            if (target.isBlocker()) {
+                ChangeGroup.holding(target.unresolved())
+                        .forEach(group -> blockers.merge(group, target, (one, other) -> isStuck(one) ? one : other));
             }
-            if (!carrier.ring().equals(Ring.UNSET)) {
-                orderedKeys(carrier, rules)
-                        .forEach(key -> lowest.merge(
-                                key,
-                                carrier,
-                                BinaryOperator.minBy(
-                                        Comparator.comparing(RolloutTarget::ring).thenComparing(RolloutTarget::isAbsent))));
+            if (!target.ring().equals(Ring.UNSET)) {
+                groupsThatWaitFor(target, rules).forEach(group -> lowest.merge(group, target, lower));
             }
         }
     }
 
-    /** An absent target may be half of a pair. Its batches do not wait for it, since they gather the later changes of other teams too. */
-    private static Set<Long> orderedKeys(RolloutTarget carrier, WaveRules rules) {
-        if (carrier.isAbsent() ? rules.excusesAbsent() : carrier.isTolerated()) {
+    /**
+     * Returns the groups in which higher rings wait for a target. They also wait for an absent one, since it may be half of a redundant pair,
+     * but only with its values and commits. Its roll-outs gather later changes of other teams too, and the values with which it was added are
+     * common to many hosts.
+     */
+    private static Set<ChangeGroup> groupsThatWaitFor(RolloutTarget target, WaveRules rules) {
+        if (target.isAbsent() ? rules.excusesAbsent() : target.isTolerated()) {
             return Set.of();
         }
-        Set<Long> keys = Change.keys(carrier.changes());
-        if (carrier.isAbsent()) {
-            carrier.changes().forEach(change -> keys.remove(change.batchGroup()));
-            initialValues(carrier).forEach(change -> keys.remove(change.id()));
+        Set<ChangeGroup> groups = ChangeGroup.holding(target.changes());
+        if (target.isAbsent()) {
+            target.changes().forEach(change -> groups.remove(ChangeGroup.ofRolloutInPlace(change)));
+            initialValues(target).forEach(change -> groups.remove(ChangeGroup.ofValue(change)));
         }
-        if (carrier.isTolerated()) {
-            keys.removeAll(Change.keys(carrier.failedWith()));
+        if (target.isTolerated()) {
+            groups.removeAll(ChangeGroup.holding(target.failedWith()));
         }
-        return keys;
+        return groups;
     }
 
-    /** Returns the changes that came with the addition of a target. Most other hosts have such values, or get them for reasons of their own. */
-    private static Stream<Change> initialValues(RolloutTarget carrier) {
-        return carrier.changes().stream()
+    /** Returns the changes that came with the addition of a target. */
+    private static Stream<Change> initialValues(RolloutTarget target) {
+        return target.changes().stream()
                 .filter(change -> change.kind() == Change.Kind.ADDITION)
-                .flatMap(addition -> carrier.changes().stream().filter(change -> change.commit() == addition.commit()));
+                .flatMap(addition -> target.changes().stream().filter(change -> change.commit() == addition.commit()));
     }
 
-    /** Returns the oldest halt that holds a carrier; null for none. */
-    public @Nullable Halt halt(RolloutTarget carrier) {
+    /** Returns the oldest halt that holds a target; null for none. */
+    public @Nullable Halt halt(RolloutTarget target) {
         for (Halt halt : halts) {
-            if (halt.holds(carrier)) {
+            if (halt.holds(target)) {
                 return halt;
             }
         }
         return null;
     }
 
-    /** Returns whether halts allow a call outside of the waves. Only a call can show that a late target has returned. */
-    boolean allowsProbe(RolloutTarget carrier) {
+    /** Returns whether the halts allow a call. A target that has timed out may be retried in its own halt, since only a call shows its return. */
+    boolean allowsRetry(RolloutTarget target) {
         for (Halt halt : halts) {
-            if (halt.holds(carrier)
-                    && !(carrier.hasFailed(Failure.Cause.LATE)
+            if (halt.holds(target)
+                    && !(target.hasFailed(Failure.Cause.TIMED_OUT)
                             && !halt.isStop()
-                            && halt.targets().contains(carrier.path()))) {
+                            && halt.targets().contains(target.path()))) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns a suspect that has to pass before a carrier gets a change that is new to it; null for none. */
-    public @Nullable RolloutTarget suspect(RolloutTarget carrier) {
-        if (suspects.isEmpty()) {
+    /** Returns a blocker that has to pass before a target gets a change that is new to it; null for none. A stuck one is preferred. */
+    @Nullable
+    RolloutTarget blocker(RolloutTarget target) {
+        if (blockers.isEmpty()) {
             return null;
         }
-        Set<Long> own = Change.keys(carrier.unresolved());
-        return Change.keys(carrier.changes()).stream()
-                .filter(key -> !own.contains(key))
-                .flatMap(key -> Stream.ofNullable(suspects.get(key)))
+        Set<ChangeGroup> own = ChangeGroup.holding(target.unresolved());
+        return ChangeGroup.holding(target.changes()).stream()
+                .filter(group -> !own.contains(group))
+                .flatMap(group -> Stream.ofNullable(blockers.get(group)))
                 .max(Comparator.comparing(this::isStuck))
                 .orElse(null);
     }
 
-    /** Returns whether a carrier would newly get the very value with which a suspect has failed. */
-    boolean wantsFailedValue(RolloutTarget carrier) {
-        Set<Long> own = Change.ids(carrier.unresolved());
-        return carrier.changes().stream()
-                .anyMatch(change -> !own.contains(change.id()) && suspects.containsKey(change.id()));
+    /** Returns whether a target would newly get the very value with which a blocker has failed. */
+    boolean wantsFailedValue(RolloutTarget target) {
+        Set<Long> own = Change.ids(target.unresolved());
+        return target.changes().stream()
+                .anyMatch(change -> !own.contains(change.id()) && blockers.containsKey(ChangeGroup.ofValue(change)));
     }
 
-    /** Returns whether a suspect cannot enter a wave. */
-    public boolean isStuck(RolloutTarget suspect) {
-        return suspect.isAbsent() || halt(suspect) != null;
+    /** Returns whether a blocker cannot enter a wave. */
+    boolean isStuck(RolloutTarget blocker) {
+        return blocker.isAbsent() || halt(blocker) != null;
     }
 
-    /** Returns whether a carrier waits for a correction, a return or an admin. */
-    public boolean isHalted(RolloutTarget carrier) {
-        if (carrier.stage() != RolloutTarget.Stage.WAITING && carrier.stage() != RolloutTarget.Stage.PROBED) {
+    /** Returns whether a target waits for a correction, for the return of a device, or for an admin. */
+    public boolean isHalted(RolloutTarget target) {
+        if (!(target.stage() instanceof WaveStage.Waiting || target.stage() instanceof WaveStage.Retrying)) {
             return false;
         }
-        if (halt(carrier) != null) {
+        if (halt(target) != null) {
             return true;
         }
-        RolloutTarget suspect = suspect(carrier);
-        return suspect != null && isStuck(suspect);
+        RolloutTarget blocker = blocker(target);
+        return blocker != null && isStuck(blocker);
     }
 
-    /** Returns a target of a lower ring that has to pass one of a carrier's changes first; null for none. */
-    public @Nullable RolloutTarget predecessor(RolloutTarget carrier) {
-        if (lowest.isEmpty() || carrier.isSuspect()) {
+    /** Returns a target of a lower ring that has to pass first; null for none. An absent one is preferred. */
+    public @Nullable RolloutTarget predecessor(RolloutTarget target) {
+        if (lowest.isEmpty() || target.isBlocker()) {
             return null;
         }
-        return Change.keys(carrier.changes()).stream()
-                .flatMap(key -> Stream.ofNullable(lowest.get(key)))
-                .filter(other -> other.ring().compareTo(carrier.ring()) < 0)
+        return ChangeGroup.holding(target.changes()).stream()
+                .flatMap(group -> Stream.ofNullable(lowest.get(group)))
+                .filter(other -> other.ring().compareTo(target.ring()) < 0)
                 .max(Comparator.comparing(RolloutTarget::isAbsent))
                 .orElse(null);
     }

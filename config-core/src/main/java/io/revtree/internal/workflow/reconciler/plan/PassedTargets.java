@@ -11,78 +11,85 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The targets that have passed with the changes and groups that others still carry. Not thread-safe.
- *
- * @param cohorts by the sums of their keys. A target is in at most one
+ * The targets that have passed a wave, by the groups of the changes that they have passed. Their number decides the size of a group's next
+ * wave. A group is forgotten when no target has a change of it pending. Only reads are thread-safe.
  */
-public record PassedTargets(Map<Long, Cohort> cohorts) {
+public final class PassedTargets {
 
-    /** The targets that have passed with the same keys. A fleet has few cohorts, so one absent carrier keeps little alive. */
-    public record Cohort(Set<Long> keys, List<String> targets) {}
+    /** The targets that have passed with the same groups, which share one row. A target is in at most one cohort. */
+    public record Cohort(Set<ChangeGroup> groups, List<String> targets) {}
 
-    /** The changes with which a target has passed, and the part of them that this proves for all targets. */
-    record Pass(List<Change> sent, List<Change> proved) {}
+    /** The changes with which a target has passed, and those of them that {@linkplain RolloutTarget#provenByPass count for all targets}. */
+    record Pass(List<Change> sent, List<Change> proven) {}
 
-    /** Returns the numbers of targets by key. */
-    public Map<Long, Long> counts() {
-        Map<Long, Long> counts = new HashMap<>();
+    /** The cohorts by the sums of the ids of their groups. */
+    private final Map<Long, Cohort> cohorts;
+
+    PassedTargets(Map<Long, Cohort> cohorts) {
+        this.cohorts = cohorts;
+    }
+
+    boolean isEmpty() {
+        return cohorts.isEmpty();
+    }
+
+    /** Returns the numbers of targets by group. */
+    public Map<ChangeGroup, Long> counts() {
+        Map<ChangeGroup, Long> counts = new HashMap<>();
         cohorts.values()
                 .forEach(cohort ->
-                        cohort.keys.forEach(key -> counts.merge(key, (long) cohort.targets.size(), Long::sum)));
+                        cohort.groups.forEach(group -> counts.merge(group, (long) cohort.targets.size(), Long::sum)));
         return counts;
     }
 
-    Stream<String> targetsWith(Set<Long> keys) {
+    /** Returns the targets that have passed in any of some groups. */
+    Stream<String> in(Set<ChangeGroup> groups) {
         return cohorts.values().stream()
-                .filter(cohort -> cohort.keys.stream().anyMatch(keys::contains))
+                .filter(cohort -> cohort.groups.stream().anyMatch(groups::contains))
                 .flatMap(cohort -> cohort.targets.stream());
     }
 
-    /** Adds the changes with which targets have passed, and forgets the keys that nobody carries. */
-    void update(Map<String, Pass> passed, Set<Long> carried) {
-        Map<Set<Long>, List<String>> next = new HashMap<>();
-        Map<String, Set<Long>> earlier = new HashMap<>();
+    /** Adds the passes of some targets, and forgets the groups that are no longer pending. */
+    void update(Map<String, Pass> passes, Set<ChangeGroup> pending) {
+        // 1. Shrink the cohorts to the pending groups, and take the targets out that pass again.
+        Map<Set<ChangeGroup>, List<String>> next = new HashMap<>();
+        Map<String, Set<ChangeGroup>> earlier = new HashMap<>();
         for (Cohort cohort : cohorts.values()) {
-            Set<Long> keys = cohort.keys.stream().filter(carried::contains).collect(Collectors.toSet());
-            List<String> same = next.computeIfAbsent(keys, first -> new ArrayList<>());
+            Set<ChangeGroup> groups =
+                    cohort.groups.stream().filter(pending::contains).collect(Collectors.toSet());
+            List<String> same = next.computeIfAbsent(groups, first -> new ArrayList<>());
             for (String target : cohort.targets) {
-                if (passed.containsKey(target)) {
-                    earlier.put(target, keys);
+                if (passes.containsKey(target)) {
+                    earlier.put(target, groups);
                 } else {
                     same.add(target);
                 }
             }
         }
-        var counted = new ChangesCache<>(changes -> {
-            Set<Long> keys = Change.sizedKeys(changes);
-            // Changes that are yet to come would inherit the proof of an unnumbered batch.
-            for (Change change : changes) {
-                keys.remove(change.inBatch(0).batchGroup());
-                keys.remove(change.origin());
-            }
-            keys.retainAll(carried);
-            return keys;
-        });
-        passed.forEach((target, pass) -> {
-            Set<Long> keys = counted.apply(pass.proved);
-            if (!pass.proved.equals(pass.sent)) {
-                keys = new HashSet<>(keys);
+
+        // 2. Put each passing target into the cohort of its new and its earlier groups.
+        var counted = new ChangesCache<>(changes -> countedGroups(changes, pending));
+        passes.forEach((target, pass) -> {
+            Set<ChangeGroup> groups = counted.apply(pass.proven);
+            if (!pass.proven.equals(pass.sent)) {
+                groups = new HashSet<>(groups);
                 counted.apply(pass.sent).stream()
-                        .mapToLong(key -> key)
-                        .map(Change.recoveryKeys(pass.sent))
-                        .filter(carried::contains)
-                        .forEach(keys::add);
+                        .map(ChangeGroup.recoveryOf(pass.sent))
+                        .filter(pending::contains)
+                        .forEach(groups::add);
             }
             if (earlier.containsKey(target)) {
-                keys = new HashSet<>(keys);
-                keys.addAll(earlier.get(target));
+                groups = new HashSet<>(groups);
+                groups.addAll(earlier.get(target));
             }
-            next.computeIfAbsent(keys, first -> new ArrayList<>()).add(target);
+            next.computeIfAbsent(groups, first -> new ArrayList<>()).add(target);
         });
+
+        // 3. Store the cohorts that are not empty.
         Map<Long, Cohort> kept = new HashMap<>();
-        next.forEach((keys, targets) -> {
-            if (!keys.isEmpty() && !targets.isEmpty()) {
-                kept.put(keys.stream().mapToLong(key -> key).sum(), new Cohort(keys, targets));
+        next.forEach((groups, targets) -> {
+            if (!groups.isEmpty() && !targets.isEmpty()) {
+                kept.put(groups.stream().mapToLong(ChangeGroup::id).sum(), new Cohort(groups, targets));
             }
         });
         List.copyOf(cohorts.keySet()).stream()
@@ -91,12 +98,24 @@ public record PassedTargets(Map<Long, Cohort> cohorts) {
         cohorts.putAll(kept);
     }
 
+    /** Each new change begins in the roll-out 0, so a pass there must not count: it would spare later changes their canary. */
+    private static Set<ChangeGroup> countedGroups(List<Change> changes, Set<ChangeGroup> pending) {
+        Set<ChangeGroup> groups = ChangeGroup.sized(changes);
+        for (Change change : changes) {
+            groups.remove(ChangeGroup.ofRolloutInPlace(change.inRollout(0)));
+            groups.remove(ChangeGroup.ofAuthorInPlace(change));
+        }
+        groups.retainAll(pending);
+        return groups;
+    }
+
+    /** Forgets the passes of some targets. */
     void retract(Predicate<String> targets) {
         Map.copyOf(cohorts)
                 .forEach((sum, cohort) -> cohorts.put(
                         sum,
                         new Cohort(
-                                cohort.keys,
+                                cohort.groups,
                                 cohort.targets.stream().filter(targets.negate()).toList())));
     }
 }

@@ -1,7 +1,5 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
-import io.revtree.internal.workflow.reconciler.plan.Failure.Cause;
-import io.revtree.internal.workflow.reconciler.plan.Failure.Weight;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,11 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The holds that outlast a withdrawn value until its device has recovered. The reverts or rollbacks of a script would otherwise end one trial
- * after another, and give each next device its bad password.
+ * The rule that the rest of a script waits until the device that got its first value has recovered. For one use by one thread.
  *
- * <p>The <em>siblings</em> of a value are the waiting changes that may be as bad: the same value, and the values for single targets that its
- * author has committed in its place since. For one use by one thread.
+ * <p>Suppose a script commits a new password for each of 20 switches, and the first one locks {@code s01} out. If only that commit is reverted,
+ * its value is <em>withdrawn</em>, and the halt for it would end. {@code s02} would be the next canary, and so on through the fleet. So the
+ * <em>similar</em> changes wait until {@code s01} has applied the revert. These are the pending changes with the same value, and the values
+ * for single targets that the same author has committed in the same place since.
  */
 final class RecoveryHolds {
 
@@ -28,126 +27,127 @@ final class RecoveryHolds {
 
     private final RolloutState state;
     private final WaveRules rules;
-    private final Map<Long, Long> carriers = new HashMap<>();
 
-    /** The newest commit of a value for a single target, by {@link Change#origin}. */
-    private final Map<Long, Long> newest = new HashMap<>();
+    /** The numbers of healthy targets by the ids of their pending changes. */
+    private final Map<Long, Long> targetsByChange = new HashMap<>();
 
-    RecoveryHolds(RolloutState state, WaveRules rules) {
+    /** The newest commit with a pending value for a single target, by {@link ChangeGroup#ofAuthorInPlace}. */
+    private final Map<ChangeGroup, Long> newestSingleValue = new HashMap<>();
+
+    /** @param head the sequence of the commit that withdraws a value. Its own changes are the remedy, and never count as similar */
+    RecoveryHolds(RolloutState state, WaveRules rules, long head) {
         this.state = state;
         this.rules = rules;
-        List<RolloutTarget> sound = state.staged().stream()
-                .filter(carrier -> carrier.failure() == null)
+        List<RolloutTarget> healthy = state.needingWave().stream()
+                .filter(target -> target.failure() == null)
                 .toList();
         ChangesCache.forEachRun(
-                sound,
+                healthy,
                 RolloutTarget::changes,
-                (changes, count) -> changes.forEach(change -> carriers.merge(change.id(), count, Long::sum)));
-        // The head is the commit that withdraws a value, so its changes are the remedy.
+                (changes, count) -> changes.forEach(change -> targetsByChange.merge(change.id(), count, Long::sum)));
         ChangesCache.forEachRun(
-                sound,
+                healthy,
                 RolloutTarget::changes,
-                (changes, count) -> Change.own(changes).stream()
-                        .filter(change -> change.isInCommit()
-                                && change.commit() < state.head
-                                && carriers.getOrDefault(change.id(), 0L) == 1)
-                        .forEach(change -> newest.merge(change.origin(), change.commit(), Math::max)));
+                (changes, count) -> Change.primary(changes).stream()
+                        .filter(change -> change.countsForCommit()
+                                && change.commit() < head
+                                && targetsByChange.getOrDefault(change.id(), 0L) == 1)
+                        .forEach(change -> newestSingleValue.merge(
+                                ChangeGroup.ofAuthorInPlace(change), change.commit(), Math::max)));
     }
 
-    private boolean haveSiblings(List<Change> withdrawn) {
+    private boolean haveSimilarChanges(List<Change> withdrawn) {
         return withdrawn.stream()
-                .anyMatch(change -> carriers.containsKey(change.id())
-                        || newest.getOrDefault(change.origin(), -1L) >= change.commit());
+                .anyMatch(change -> targetsByChange.containsKey(change.id())
+                        || newestSingleValue.getOrDefault(ChangeGroup.ofAuthorInPlace(change), -1L) >= change.commit());
     }
 
     /**
-     * Judges the trials that a withdrawal has ended. A device that does not come back halts the siblings; without any, it holds nothing.
+     * Judges the targets whose changes were withdrawn before their verdict, so that no halt exists yet. If similar changes are pending, a
+     * device that is absent or failing halts them.
      *
-     * @return the places in which the next wave must wait, because a device is still on its way back
+     * @return the places in which no wave may begin, because a device is still getting its revert
      */
-    Set<String> judge(List<RolloutTarget> interrupted, RolloutGrouping batches) {
-        List<RolloutTarget> lost = new ArrayList<>();
-        Set<String> undecided = new HashSet<>();
-        for (RolloutTarget carrier : interrupted) {
-            if (!haveSiblings(carrier.withdrawn())) {
-                state.put(carrier.withWithdrawnBare());
-            } else if (carrier.isAbsent() || carrier.isTolerated()) {
-                state.put(carrier.failed(
-                        new Failure(Cause.LOST, Weight.CORRECTED, carrier.failedWith(), state.lastWave)));
-                lost.add(carrier);
-            } else if (carrier.isFree() && carrier.load().unit().isEmpty()) { // a move may itself need a wave
-                Change.own(carrier.withdrawn()).forEach(change -> undecided.add(change.place()));
+    Set<String> judge(List<RolloutTarget> targets, RolloutGrouping grouping) {
+        List<RolloutTarget> unrecovered = new ArrayList<>();
+        Set<String> recoveringPlaces = new HashSet<>();
+        for (RolloutTarget target : targets) {
+            if (!haveSimilarChanges(target.withdrawn())) {
+                state.apply(target.path(), RolloutEvent.OfWave.WITHDRAWAL_SETTLED);
+            } else if (target.isAbsent() || target.isTolerated()) {
+                state.apply(target.path(), RolloutEvent.OfWave.UNRECOVERED);
+                unrecovered.add(target);
+            } else if (target.isFree() && !target.pending().isPartOfMove()) { // a move may itself need a wave
+                Change.primary(target.withdrawn()).forEach(change -> recoveringPlaces.add(change.place()));
             }
         }
-        if (!lost.isEmpty()) {
-            long batch = batches.next();
-            put(
-                    ++state.lastHalt,
-                    "",
-                    lost.stream()
-                            .flatMap(carrier -> Change.own(carrier.withdrawn()).stream())
-                            .map(change -> change.inBatch(batch))
-                            .toList(),
-                    lost);
-            state.needsReview = true;
+        if (!unrecovered.isEmpty()) {
+            long rollout = grouping.beginEmpty();
+            List<Change> withdrawn = unrecovered.stream()
+                    .flatMap(target -> Change.primary(target.withdrawn()).stream())
+                    .map(change -> change.inRollout(rollout))
+                    .toList();
+            put(state.nextHaltNumber(), "", withdrawn, unrecovered);
         }
-        return undecided;
+        return recoveringPlaces;
     }
 
-    /** Ends a halt that has lost a value, or narrows it to the siblings. It waits for no held target, or two halts could wait for each other. */
+    /**
+     * Ends a halt that has had values withdrawn, or narrows it to the similar changes while its targets recover. It does not wait for a
+     * target that another halt holds, or the two could wait for each other.
+     */
     void narrow(Halt halt, List<Change> withdrawn) {
-        Holds holds = new Holds(state.staged(), state.halts.values(), rules);
+        Holds holds = new Holds(state, rules);
         List<RolloutTarget> unrecovered = halt.targets().stream()
-                .flatMap(path -> Stream.ofNullable(state.carriers.get(path)))
-                .filter(carrier ->
-                        carrier.failure() != null && carrier.load().unit().isEmpty() && !holds.isHalted(carrier))
+                .flatMap(path -> Stream.ofNullable(state.target(path)))
+                .filter(target ->
+                        target.failure() != null && !target.pending().isPartOfMove() && !holds.isHalted(target))
                 .toList();
-        List<Change> own = withdrawn.stream()
+        List<Change> inItsPlaces = withdrawn.stream()
                 .filter(change -> halt.places().contains(change.place()))
                 .toList();
-        if (unrecovered.isEmpty() || !(haveSiblings(own) || hasLostAnother(halt, own))) {
-            state.halts.remove(halt.number());
-            state.isChoiceCurrent = false;
-        } else if (halt.cause() != Cause.LOST
+        if (unrecovered.isEmpty() || !(haveSimilarChanges(inItsPlaces) || hasFailedElsewhere(halt, inItsPlaces))) {
+            state.endHalts(each -> each.number() == halt.number());
+        } else if (halt.cause() != Halt.Cause.UNRECOVERED
                 || unrecovered.size() < halt.targets().size()) {
-            put(halt.number(), halt.error(), own, unrecovered);
+            put(halt.number(), halt.error(), inItsPlaces, unrecovered);
         }
     }
 
-    /** A slow script has no siblings, since each commit follows the rollback of the last. It shows by the device that it has cut off before. */
-    private boolean hasLostAnother(Halt halt, List<Change> withdrawn) {
-        Set<Long> origins = withdrawn.stream()
+    /**
+     * Returns whether a value of the same author in the same field has already failed on another device, which has not recovered. This
+     * recognises a slow script, which makes each commit after the rollback of the last one, and so never has similar changes pending.
+     */
+    private boolean hasFailedElsewhere(Halt halt, List<Change> withdrawn) {
+        Set<ChangeGroup> scripts = withdrawn.stream()
                 .filter(change -> change.kind() == Change.Kind.FIELD)
-                .map(Change::origin)
+                .map(ChangeGroup::ofAuthorInPlace)
                 .collect(Collectors.toSet());
-        return state.carriers.values().stream()
-                .filter(carrier -> carrier.isFree() && !halt.targets().contains(carrier.path()))
-                .flatMap(carrier -> carrier.failedWith().stream())
-                .anyMatch(change -> origins.contains(change.origin()));
+        return state.targets().stream()
+                .filter(target -> target.isFree() && !halt.targets().contains(target.path()))
+                .flatMap(target -> target.failedWith().stream())
+                .anyMatch(change -> scripts.contains(ChangeGroup.ofAuthorInPlace(change)));
     }
 
-    /** Stores a halt. Each carrier is compared with its changes, so the oldest of an origin stands for those that nobody carries. */
+    /** Stores a halt. To keep it small, it has only the values that are pending elsewhere, and the oldest one of each author and place. */
     private void put(long number, String error, List<Change> withdrawn, List<RolloutTarget> targets) {
         Map<Long, Change> changes = new TreeMap<>();
-        Set<Long> origins = new HashSet<>();
+        Set<ChangeGroup> scripts = new HashSet<>();
         for (Change change : withdrawn.stream()
                 .sorted(Comparator.comparingLong(Change::commit))
                 .toList()) {
-            if (origins.add(change.origin()) || carriers.containsKey(change.id())) {
+            if (scripts.add(ChangeGroup.ofAuthorInPlace(change)) || targetsByChange.containsKey(change.id())) {
                 changes.put(change.id(), change);
             }
         }
-        state.halts.put(
+        state.put(new Halt(
                 number,
-                new Halt(
-                        number,
-                        state.lastWave,
-                        Cause.LOST,
-                        REASON,
-                        error,
-                        changes,
-                        withdrawn.stream().map(Change::place).collect(Collectors.toCollection(TreeSet::new)),
-                        targets.stream().map(RolloutTarget::path).collect(Collectors.toCollection(TreeSet::new))));
-        state.isChoiceCurrent = false;
+                state.lastWave(),
+                Halt.Cause.UNRECOVERED,
+                REASON,
+                error,
+                changes,
+                withdrawn.stream().map(Change::place).collect(Collectors.toCollection(TreeSet::new)),
+                targets.stream().map(RolloutTarget::path).collect(Collectors.toCollection(TreeSet::new))));
     }
 }

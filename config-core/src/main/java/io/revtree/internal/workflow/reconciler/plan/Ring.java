@@ -3,7 +3,7 @@ package io.revtree.internal.workflow.reconciler.plan;
 import java.util.Comparator;
 
 /**
- * A value of the field that orders the waves.
+ * A value of the field that {@code --wave-by} names. A change reaches the targets of lower rings first, and two rings never share a wave.
  *
  * @param number that of an enum value, or the one that the text spells; the greatest one for other texts
  * @param text empty if the field is unset, which comes last

@@ -7,143 +7,168 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The grouping of the changes on a state into batches. Not thread-safe. */
+/**
+ * The assignment of changes to roll-outs, and the count of each roll-out's verdicts. Not thread-safe.
+ *
+ * <p>A change gets its roll-out when the first change in its place enters a wave. Suppose ten commits each set the {@code password} of one
+ * switch, and the first switch is admitted. All ten changes become roll-out 7, so the wave sizes apply to them together.
+ */
 record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
 
     /**
-     * Begins the batches for the members of a new wave. They are not the canaries of older commits that wait in their ring: a correction must
-     * not prove the rest of its script, nor today's edit the commits for devices that are off.
+     * Begins the roll-outs for the members of a new wave. An older commit that waits in the same ring or a lower one stays out of them, or a
+     * member would be its canary: a correction for one switch would then pass for the rest of its script, and today's edit for the commits of
+     * devices that are off.
      */
     void beginForWave() {
         List<RolloutTarget> wave = state.wave();
         List<Change> entering = new ArrayList<>();
         ChangesCache.forEachRun(wave, RolloutTarget::tried, (changes, count) -> entering.addAll(changes));
-        entering.removeIf(change -> change.batch() != 0);
+        entering.removeIf(change -> change.rollout() != 0);
         if (!entering.isEmpty()) {
-            Set<Long> inRing = new HashSet<>();
+            Set<Long> waitingCommits = new HashSet<>();
             ChangesCache.forEachRun(
-                    state.staged(),
-                    carrier -> carrier.ring().compareTo(wave.get(0).ring()) <= 0 ? carrier.changes() : List.of(),
-                    (changes, count) -> changes.forEach(change -> inRing.add(change.commit())));
-            begin(entering.stream(), inRing);
+                    state.needingWave(),
+                    target -> target.ring().compareTo(wave.get(0).ring()) <= 0 ? target.changes() : List.of(),
+                    (changes, count) -> changes.forEach(change -> waitingCommits.add(change.commit())));
+            begin(entering.stream(), waitingCommits);
         }
     }
 
-    /** Begins an empty batch, and returns its number. */
-    long next() {
-        long number = ++state.lastBatch;
-        state.batches.put(number, new RolloutRecord(number, start, List.of()));
-        return number;
+    /** Begins a roll-out without changes, and returns its number. */
+    long beginEmpty() {
+        return state.beginRollout(start);
     }
 
-    /** Gives a batch to all changes without one in the places of some changes, and in the other places that their commits have changed. */
+    /** Gives a roll-out to all changes without one in the places of some changes, and in the other places that their commits have edited. */
     void begin(Stream<Change> entering) {
         begin(entering, Set.of());
     }
 
-    /** @param rivals the commits that do not join the batch of a newer one */
-    private void begin(Stream<Change> entering, Set<Long> rivals) {
-        Map<Long, Long> numbers = new HashMap<>();
+    /** @param keptApart the commits that do not join the roll-out of a newer commit */
+    private void begin(Stream<Change> entering, Set<Long> keptApart) {
+        // 1. The oldest entering commit of each place begins a roll-out.
         Map<String, Long> firstCommits = new HashMap<>();
-        entering.filter(change -> change.batch() == 0)
+        entering.filter(change -> change.rollout() == 0)
                 .forEach(change -> firstCommits.merge(change.place(), change.commit(), Math::min));
         if (firstCommits.isEmpty()) {
             return;
         }
-        new TreeSet<>(firstCommits.values()).forEach(commit -> numbers.put(commit, next()));
+        Map<Long, Long> rolloutsByCommit = new HashMap<>();
+        new TreeSet<>(firstCommits.values()).forEach(commit -> rolloutsByCommit.put(commit, beginEmpty()));
+
+        // 2. The other places of these commits belong to it too.
         ChangesCache.forEachRun(
-                state.staged(),
+                state.needingWave(),
                 RolloutTarget::changes,
                 (changes, count) -> changes.stream()
-                        .filter(change -> change.batch() == 0 && numbers.containsKey(change.commit()))
+                        .filter(change -> change.rollout() == 0 && rolloutsByCommit.containsKey(change.commit()))
                         .forEach(change -> firstCommits.putIfAbsent(change.place(), change.commit())));
+
+        // 3. The changes in all these places join it.
         renumber(
                 change -> {
-                    Long first = change.batch() == 0 ? firstCommits.get(change.place()) : null;
-                    return first != null && (change.commit() >= first || !rivals.contains(change.commit()));
+                    Long first = change.rollout() == 0 ? firstCommits.get(change.place()) : null;
+                    return first != null && (change.commit() >= first || !keptApart.contains(change.commit()));
                 },
-                change -> numbers.getOrDefault(firstCommits.get(change.place()), 0L));
+                change -> rolloutsByCommit.getOrDefault(firstCommits.get(change.place()), 0L));
     }
 
-    private void renumber(Predicate<Change> joins, ToLongFunction<Change> batch) {
-        var concerns = new ChangesCache<>(changes -> changes.stream().anyMatch(joins));
-        var numbered = new ChangesCache<>(changes -> changes.stream()
-                .map(change -> joins.test(change) ? change.inBatch(batch.applyAsLong(change)) : change)
+    private void renumber(Predicate<Change> isChosen, ToLongFunction<Change> rollout) {
+        var hasChosen = new ChangesCache<>(changes -> changes.stream().anyMatch(isChosen));
+        var renumbered = new ChangesCache<>(changes -> changes.stream()
+                .map(change -> isChosen.test(change) ? change.inRollout(rollout.applyAsLong(change)) : change)
                 .toList());
-        for (RolloutTarget carrier : state.staged()) {
-            if (carrier.isTouched() || concerns.apply(carrier.changes())) {
-                state.put(carrier.mapped(numbered, carrier.load().since()));
+        for (RolloutTarget target : state.needingWave()) {
+            if (target.isExposed() || hasChosen.apply(target.changes())) {
+                state.apply(
+                        target.path(),
+                        new RolloutEvent.Renumbered(renumbered, target.pending().since()));
             }
         }
     }
 
     /**
-     * Takes the untried changes of one author in one place out of their batches, if they are in several. A script may be spread over many, as
-     * when its devices turn out to be off one by one, and each part would have a canary in the same wave.
+     * Takes the untried changes of one author in one place out of their roll-outs, if they are in several. A script gets spread like that when
+     * its canaries turn out to be off one by one, and each part would then have a canary of its own in the same wave.
      */
     void reuniteUntried() {
-        Set<Long> tried = new HashSet<>(state.proofs.counts().keySet());
+        Set<ChangeGroup> tried = new HashSet<>(state.passed().counts().keySet());
+        Consumer<Change> noteTried = change -> tried.add(ChangeGroup.ofAuthorInRollout(change));
         ChangesCache.forEachRun(
-                state.staged(),
-                RolloutTarget::unresolved,
-                (changes, count) -> changes.forEach(change -> tried.add(change.authorGroup())));
-        state.halts
-                .values()
-                .forEach(halt -> halt.changes().values().forEach(change -> tried.add(change.authorGroup())));
-        Map<Long, Set<Long>> byOrigin = new HashMap<>();
+                state.needingWave(), RolloutTarget::unresolved, (changes, count) -> changes.forEach(noteTried));
+        state.halts().forEach(halt -> halt.changes().values().forEach(noteTried));
+
+        Map<ChangeGroup, Set<ChangeGroup>> partsByScript = new HashMap<>();
         ChangesCache.forEachRun(
-                state.staged(),
+                state.needingWave(),
                 RolloutTarget::changes,
                 (changes, count) -> changes.stream()
-                        .filter(change -> change.isInCommit() && !tried.contains(change.authorGroup()))
-                        .forEach(change -> byOrigin.computeIfAbsent(change.origin(), first -> new HashSet<>())
-                                .add(change.authorGroup())));
-        Set<Long> spread = byOrigin.values().stream()
-                .filter(groups -> groups.size() > 1)
+                        .filter(change ->
+                                change.countsForCommit() && !tried.contains(ChangeGroup.ofAuthorInRollout(change)))
+                        .forEach(change -> partsByScript
+                                .computeIfAbsent(ChangeGroup.ofAuthorInPlace(change), first -> new HashSet<>())
+                                .add(ChangeGroup.ofAuthorInRollout(change))));
+        Set<ChangeGroup> spread = partsByScript.values().stream()
+                .filter(parts -> parts.size() > 1)
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
         if (!spread.isEmpty()) {
-            renumber(change -> spread.contains(change.authorGroup()), change -> 0);
+            renumber(change -> spread.contains(ChangeGroup.ofAuthorInRollout(change)), change -> 0);
         }
     }
 
-    /** Deletes the batches that no carrier and no halt names. */
-    void forgetUnused() {
-
-        Set<Long> unused = new HashSet<>(state.batches.keySet());
-        for (var named :
-                List.<Function<RolloutTarget, List<Change>>>of(RolloutTarget::changes, RolloutTarget::sent, RolloutTarget::failedWith)) {
+    /** Ends the roll-outs to which no target and no halt refers. */
+    void endUnused() {
+        Set<Long> unused = new HashSet<>();
+        state.rollouts().forEach(rollout -> unused.add(rollout.number()));
+        for (var referring : List.<Function<RolloutTarget, List<Change>>>of(
+                RolloutTarget::changes, target -> target.stage().sent(), RolloutTarget::failedWith)) {
             ChangesCache.forEachRun(
-                    state.staged(),
-                    named,
-                    (changes, count) -> changes.forEach(change -> unused.remove(change.batch())));
+                    state.needingWave(),
+                    referring,
+                    (changes, count) -> changes.forEach(change -> unused.remove(change.rollout())));
         }
-        state.halts.values().forEach(halt -> halt.batches().forEach(unused::remove));
-        unused.forEach(state.batches::remove);
+        state.halts().forEach(halt -> halt.rollouts().forEach(unused::remove));
+        unused.forEach(state::endRollout);
     }
 
-    /** Counts the verdict on some carriers for the batches of the changes that they have tried. */
+    /** Counts the failures of some targets, and returns those that still have one. A change that has failed beside the waves gets a roll-out. */
+    List<RolloutTarget> tallyFailures(List<String> paths) {
+        Supplier<Stream<RolloutTarget>> failed = () -> paths.stream()
+                .distinct()
+                .flatMap(path -> Stream.ofNullable(state.target(path)))
+                .filter(target -> target.failure() != null);
+        begin(failed.get().flatMap(target -> target.failedWith().stream()));
+        List<RolloutTarget> counted = failed.get().toList();
+        tally(counted, false);
+        return counted;
+    }
+
+    /** Counts the verdict on some targets for the roll-outs of the changes that they have tried. */
     void tally(List<RolloutTarget> judged, boolean hasPassed) {
         Map<Long, Long> counts = new HashMap<>();
         ChangesCache.forEachRun(
                 judged,
-                carrier -> carrier.counts() || !hasPassed ? carrier.tried() : List.of(),
+                target -> target.countsAsDevice() || !hasPassed ? target.tried() : List.of(),
                 (tried, count) -> tried.stream()
-                        .map(Change::batch)
+                        .map(Change::rollout)
                         .distinct()
                         .forEach(number -> counts.merge(number, count, Long::sum)));
-        counts.forEach((number, count) -> state.batches.computeIfPresent(
+        counts.forEach((number, count) -> state.tally(
                 number,
-                (same, batch) -> batch.plus(new RolloutRecord.Tally(
-                        state.lastWave,
+                new RolloutRecord.Tally(
+                        state.lastWave(),
                         hasPassed ? count : 0,
                         hasPassed ? 0 : count,
-                        judged.get(0).ring().text()))));
+                        judged.get(0).ring().text())));
     }
 }

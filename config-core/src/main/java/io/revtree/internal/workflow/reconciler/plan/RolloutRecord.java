@@ -5,13 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The changes that were in no batch when the first one of their place entered a wave. Operators know it as a roll-out. Immutable.
+ * One roll-out as operators see it: its number, its start, and the results of its waves so far. Each {@link Change} names the roll-out that
+ * it belongs to, and {@link RolloutGrouping} assigns them. Immutable.
  *
- * @param waves the waves in which some of its carriers have passed or failed
+ * @param waves the waves in which some of its targets have passed or failed
  */
 public record RolloutRecord(long number, Start start, List<Tally> waves) {
 
-    /** The head of the branch and the time at which a batch begins. */
+    /** The head of the branch and the time at which a roll-out begins. */
     public record Start(ByteString commit, long time) {}
 
     /** The verdicts of one wave, with its number among all waves of the reconciler. */
@@ -24,5 +25,14 @@ public record RolloutRecord(long number, Start start, List<Tally> waves) {
                 : new Tally(0, 0, 0, "");
         all.add(new Tally(more.wave, same.passed + more.passed, same.failed + more.failed, more.ring));
         return new RolloutRecord(number, start, all);
+    }
+
+    RolloutRecord withoutRings() {
+        return new RolloutRecord(
+                number,
+                start,
+                waves.stream()
+                        .map(tally -> new Tally(tally.wave, tally.passed, tally.failed, ""))
+                        .toList());
     }
 }

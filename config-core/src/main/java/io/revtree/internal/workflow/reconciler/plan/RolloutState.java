@@ -1,145 +1,254 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Invitation;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Stage;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole state of a reconciler's roll-outs, which the {@link Planner} edits. Its maps may be views of stored tables. Not thread-safe.
- *
- * <p>A {@link RolloutTarget} is a target with changes that have not passed a wave, and a <i>member</i> is a carrier in the open wave. A choice of
- * the next wave reads all carriers, so {@link #put} keeps counts and notes whether another choice is needed.
+ * The whole state of a reconciler's roll-outs: targets, halts, roll-outs and passes. Other packages only read it. Each edit here keeps the
+ * counters in step, and notes whether the next wave must be chosen again or the halts reviewed, since both read all targets. Only reads are
+ * thread-safe.
  */
 public final class RolloutState {
 
-    /** The carriers by their paths. The planner edits them through {@link #put}. */
-    public final Map<String, RolloutTarget> carriers;
+    /**
+     * The numbers that are stored beside the tables.
+     *
+     * @param waveSize the number of targets in the open wave; 0 if none is open
+     * @param openProbes the number of those that are {@link WaveStage.Probing}
+     * @param retrySlots the number of calls that the targets with {@link RetryPermit#NEEDS_SLOT} may still begin together
+     * @param isChoiceCurrent whether nothing has happened that could change the last {@link WaveChoice}
+     */
+    public record Counters(
+            long lastRollout,
+            long lastWave,
+            long lastHalt,
+            long waveSize,
+            long openProbes,
+            long retrySlots,
+            boolean isChoiceCurrent) {
 
-    public final Map<Long, Halt> halts;
-    public final Map<Long, RolloutRecord> batches;
-    public final PassedTargets proofs;
-
-    /** The sequence of the commit that the carriers follow. It is not stored. */
-    public long head;
-
-    // The highest numbers that were given out.
-    public long lastWave;
-    public long lastBatch;
-    public long lastHalt;
-
-    /** The size of the open wave; 0 if none is open. */
-    public long members;
-
-    /** The number of members whose agents must show another sign of life before the wave ends. */
-    public long summoned;
-
-    /** The number of calls that remain for all carriers with a {@linkplain Invitation#SCARCE scarce} invitation together. */
-    public long seats;
-
-    /** True while nothing has happened that could change the last choice of a wave, so that no new one is needed. */
-    public boolean isChoiceCurrent;
-
-    /** True from an edit that may have taken the last carrier from a halt or a member, until {@link Planner#settle}. */
-    boolean needsReview;
-
-    /** The cached result of {@link #staged()}. */
-    private volatile @Nullable List<RolloutTarget> staged;
-
-    public RolloutState(Map<String, RolloutTarget> carriers, Map<Long, Halt> halts, Map<Long, RolloutRecord> batches, PassedTargets proofs) {
-        this.carriers = carriers;
-        this.halts = halts;
-        this.batches = batches;
-        this.proofs = proofs;
+        public static final Counters NONE = new Counters(0, 0, 0, 0, 0, 0, false);
     }
 
-    /** Returns the carriers that need a wave, which are all but the free ones. Later edits do not show in the list. */
-    public List<RolloutTarget> staged() {
-        List<RolloutTarget> known = staged;
+    private final Map<String, RolloutTarget> targets;
+    private final Map<Long, Halt> halts;
+    private final Map<Long, RolloutRecord> rollouts;
+    private final PassedTargets passed;
+
+    private long lastRollout;
+    private long lastWave;
+    private long lastHalt;
+    private long waveSize;
+    private long openProbes;
+    private long retrySlots;
+    private boolean isChoiceCurrent;
+
+    // These two last only until the next Planner.updateHalts, so they are not stored.
+    private final List<String> unjudged = new ArrayList<>();
+    private boolean needsReview;
+
+    /** The cached result of {@link #needingWave()}. */
+    private volatile @Nullable List<RolloutTarget> needingWave;
+
+    /** Takes over maps, which may be views of stored tables. */
+    public RolloutState(
+            Map<String, RolloutTarget> targets,
+            Map<Long, Halt> halts,
+            Map<Long, RolloutRecord> rollouts,
+            Map<Long, PassedTargets.Cohort> cohorts,
+            Counters counters) {
+        this.targets = targets;
+        this.halts = halts;
+        this.rollouts = rollouts;
+        this.passed = new PassedTargets(cohorts);
+        lastRollout = counters.lastRollout;
+        lastWave = counters.lastWave;
+        lastHalt = counters.lastHalt;
+        waveSize = counters.waveSize;
+        openProbes = counters.openProbes;
+        retrySlots = counters.retrySlots;
+        isChoiceCurrent = counters.isChoiceCurrent;
+    }
+
+    // Reads. Later edits do not show in the returned lists.
+
+    public Counters counters() {
+        return new Counters(lastRollout, lastWave, lastHalt, waveSize, openProbes, retrySlots, isChoiceCurrent);
+    }
+
+    /** Returns the number of the open wave, or else of the last one. */
+    public long lastWave() {
+        return lastWave;
+    }
+
+    public boolean hasOpenWave() {
+        return waveSize > 0;
+    }
+
+    /** Returns whether no wave is open, and something has happened that might let one open. */
+    public boolean needsChoice() {
+        return waveSize == 0 && !isChoiceCurrent;
+    }
+
+    public boolean hasRetrySlot() {
+        return retrySlots > 0;
+    }
+
+    public @Nullable RolloutTarget target(String path) {
+        return targets.get(path);
+    }
+
+    public List<RolloutTarget> targets() {
+        return List.copyOf(targets.values());
+    }
+
+    /** Returns all targets but the free ones. */
+    public List<RolloutTarget> needingWave() {
+        List<RolloutTarget> known = needingWave;
         if (known == null) {
-            known = carriers.values().stream()
-                    .filter(carrier -> !carrier.isFree())
-                    .toList();
-            staged = known;
+            known = targets.values().stream().filter(target -> !target.isFree()).toList();
+            needingWave = known;
         }
         return known;
     }
 
     /** Returns the members of the open wave. */
     List<RolloutTarget> wave() {
-        return members == 0
+        return waveSize == 0
                 ? List.of()
-                : staged().stream().filter(RolloutTarget::isMember).toList();
+                : needingWave().stream().filter(RolloutTarget::isInWave).toList();
     }
 
-    /** Returns the {@linkplain Change#sizedKeys keys} of all changes that still need a wave, and those of their recoveries. */
-    Set<Long> carriedKeys() {
-        Set<Long> keys = new HashSet<>();
-        ChangesCache.forEachRun(staged(), RolloutTarget::changes, (changes, count) -> keys.addAll(Change.sizedKeys(changes)));
+    /** Returns the halts, the oldest first. */
+    public List<Halt> halts() {
+        return List.copyOf(halts.values());
+    }
+
+    public List<RolloutRecord> rollouts() {
+        return List.copyOf(rollouts.values());
+    }
+
+    public @Nullable RolloutRecord rollout(long number) {
+        return rollouts.get(number);
+    }
+
+    public PassedTargets passed() {
+        return passed;
+    }
+
+    /** Returns the groups of all changes that still need a wave, and the recovery groups of the failed targets. */
+    Set<ChangeGroup> pendingGroups() {
+        Set<ChangeGroup> groups = new HashSet<>();
         ChangesCache.forEachRun(
-                staged(),
-                carrier -> carrier.failure() == null ? List.of() : carrier.changes(),
-                (changes, count) -> Change.sizedKeys(changes).stream()
-                        .mapToLong(key -> key)
-                        .map(Change.recoveryKeys(changes))
-                        .forEach(keys::add));
-        return keys;
+                needingWave(), RolloutTarget::changes, (changes, count) -> groups.addAll(ChangeGroup.sized(changes)));
+        ChangesCache.forEachRun(
+                needingWave(),
+                target -> target.failure() == null ? List.of() : target.changes(),
+                (changes, count) -> ChangeGroup.sized(changes).stream()
+                        .map(ChangeGroup.recoveryOf(changes))
+                        .forEach(groups::add));
+        return groups;
     }
 
     /** Returns the sorted paths that the check of a wave gets: its applied members, and healthy targets that have passed their changes. */
     public List<String> targetsToCheck() {
         List<RolloutTarget> applied = wave().stream()
-                .filter(member -> member.stage() == Stage.APPLIED)
+                .filter(member -> member.stage() instanceof WaveStage.Applied)
                 .toList();
-        Set<Long> keys = new HashSet<>();
-        ChangesCache.forEachRun(applied, RolloutTarget::sent, (sent, count) -> keys.addAll(Change.keys(sent)));
-        Stream<String> healthy = proofs.targetsWith(keys).filter(path -> {
-            RolloutTarget carrier = carriers.get(path);
-            return carrier == null || !(carrier.isTouched() || carrier.isAbsent() || carrier.isRemoved());
+        Set<ChangeGroup> groups = new HashSet<>();
+        ChangesCache.forEachRun(
+                applied, member -> member.stage().sent(), (sent, count) -> groups.addAll(ChangeGroup.holding(sent)));
+        Stream<String> healthy = passed.in(groups).filter(path -> {
+            RolloutTarget target = targets.get(path);
+            return target == null || !(target.isExposed() || target.isAbsent() || target.isRemoved());
         });
         return Stream.concat(applied.stream().map(RolloutTarget::path), healthy)
                 .sorted()
                 .toList();
     }
 
-    void put(RolloutTarget next) {
-        put(next.path(), next);
+    // Targets
+
+    /** Applies an event to a target that has no pass as its consequence. */
+    void apply(String path, RolloutEvent event) {
+        apply(path, event, (target, changes) -> {
+            throw new IllegalArgumentException(event + " passes " + path);
+        });
     }
 
-    /** Sets a carrier, or removes it, and keeps the counts in step. */
-    void put(String path, @Nullable RolloutTarget next) {
-        RolloutTarget old = carriers.get(path);
-        if (Objects.equals(old, next)) {
+    /** Applies an event, and carries out its effect. A path without pending changes ignores all events but its first change. */
+    void apply(String path, RolloutEvent event, Planner.PassListener onPass) {
+        RolloutTarget stored = targets.get(path);
+        if (stored == null && !(event instanceof RolloutEvent.Changed)) {
             return;
         }
-        count(old, -1);
-        count(next, 1);
-        staged = null;
-        if (next == null) {
-            carriers.remove(path);
-        } else {
-            carriers.put(path, next);
+        RolloutTarget old = stored == null ? StageTransitions.initial(path, lastWave) : stored;
+        StageTransitions.Transition next = StageTransitions.next(old, event, lastWave);
+        switch (next.effect()) {
+            case NONE -> {}
+            case TAKE_RETRY_SLOT -> retrySlots--;
+            case RELEASE_RETRY_SLOT -> retrySlots++;
+            case END_HALTS -> endHaltsCausedBy(path::equals);
+            case JUDGE_FAILURE -> unjudged.add(path);
+            case RECORD_PASS -> onPass.passed(old, next.passed());
         }
-        isChoiceCurrent = isChoiceCurrent && Objects.equals(asSeenByChoice(old), asSeenByChoice(next));
-        needsReview = needsReview || (old != null && mayEndHaltOrTrial(old, next));
+        if (!Objects.equals(stored, next.target())) {
+            replace(path, stored, next.target());
+        }
     }
 
-    /** Returns whether an edit changes a failed target of a halt, or takes a change away that is on trial or halted. */
-    private boolean mayEndHaltOrTrial(RolloutTarget old, @Nullable RolloutTarget next) {
-        boolean altersFailed =
-                old.failure() != null && (next == null || !Objects.equals(asSeenByChoice(old), asSeenByChoice(next)));
+    private void replace(String path, @Nullable RolloutTarget old, @Nullable RolloutTarget next) {
+        count(old, -1);
+        count(next, 1);
+        needingWave = null;
+        if (next == null) {
+            targets.remove(path);
+        } else {
+            targets.put(path, next);
+        }
+        isChoiceCurrent = isChoiceCurrent && looksSameToChoice(old, next);
+        needsReview = needsReview || (old != null && mayEndHaltOrCall(old, next));
+    }
+
+    private void count(@Nullable RolloutTarget target, int sign) {
+        waveSize += target != null && target.isInWave() ? sign : 0;
+        openProbes += target != null && target.stage() instanceof WaveStage.Probing ? sign : 0;
+    }
+
+    private static boolean looksSameToChoice(@Nullable RolloutTarget old, @Nullable RolloutTarget next) {
+        return Objects.equals(asSeenByChoice(old), asSeenByChoice(next));
+    }
+
+    /**
+     * Returns a target without the details that a choice ignores; null if a choice ignores all of it. The repeated calls for an absent
+     * device, and the free calls of a large rollback, then cause no new choices.
+     */
+    private static @Nullable RolloutTarget asSeenByChoice(@Nullable RolloutTarget target) {
+        if (target == null || (target.isFree() && target.withdrawn().isEmpty())) {
+            return null;
+        }
+        return target.stage() instanceof WaveStage.Retrying retry && retry.retryPermit() != RetryPermit.NONE
+                ? target.at(new WaveStage.Waiting(retry.retryPermit()))
+                : target;
+    }
+
+    /** Returns whether an edit changes a failed target of a halt, or takes a change away that is halted or awaits its verdict. */
+    private boolean mayEndHaltOrCall(RolloutTarget old, @Nullable RolloutTarget next) {
+        boolean altersFailed = old.failure() != null && (next == null || !looksSameToChoice(old, next));
         if (altersFailed
                 && halts.values().stream().anyMatch(halt -> halt.targets().contains(old.path()))) {
             return true;
         }
-        boolean losesChange = !old.isFree() && (next == null || next.isFree() || !next.carriesAll(old.changes()));
+        boolean losesChange = !old.isFree() && (next == null || next.isFree() || !next.hasAll(old.changes()));
         return losesChange
-                && (old.isOnTrial() || halts.values().stream().anyMatch(halt -> concerns(halt, old.changes())));
+                && (old.awaitsVerdict() || halts.values().stream().anyMatch(halt -> concerns(halt, old.changes())));
     }
 
     private static boolean concerns(Halt halt, List<Change> changes) {
@@ -148,21 +257,100 @@ public final class RolloutState {
                         halt.changes().containsKey(change.id()) || halt.places().contains(change.place()));
     }
 
-    private void count(@Nullable RolloutTarget carrier, int sign) {
-        members += carrier != null && carrier.isMember() ? sign : 0;
-        summoned += carrier != null && carrier.stage() == Stage.SUMMONED ? sign : 0;
+    /** Returns the paths of the targets that have failed since the last call. */
+    List<String> takeUnjudged() {
+        List<String> taken = List.copyOf(unjudged);
+        unjudged.clear();
+        return taken;
+    }
+
+    // Waves
+
+    /** Makes the next wave be chosen again, as after a change of the policy. */
+    public void discardChoice() {
+        isChoiceCurrent = false;
     }
 
     /**
-     * Returns a carrier without the details that a choice ignores; null if a choice ignores all of it. The repeated calls for an absent
-     * device, and the free calls of a large rollback, then cause no new choices.
+     * Gives out the permits of a choice, and opens its wave unless that is empty.
+     *
+     * @param regrouping edits the roll-outs of the targets, which does not outdate this choice
      */
-    private static @Nullable RolloutTarget asSeenByChoice(@Nullable RolloutTarget carrier) {
-        if (carrier == null || (carrier.isFree() && carrier.withdrawn().isEmpty())) {
-            return null;
+    void open(WaveChoice.Chosen choice, Runnable regrouping) {
+        for (RolloutTarget target : needingWave()) {
+            RetryPermit permit = choice.retryPermits().getOrDefault(target.path(), RetryPermit.NONE);
+            if (permit != target.stage().retryPermit()) {
+                apply(target.path(), new RolloutEvent.RetryPermitted(permit));
+            }
         }
-        return carrier.stage() == Stage.PROBED && carrier.invitation() != Invitation.NONE
-                ? carrier.at(Stage.WAITING, List.of())
-                : carrier;
+        lastWave += choice.members().isEmpty() ? 0 : 1;
+        choice.members().forEach(member -> apply(member.path(), RolloutEvent.OfWave.ADMITTED));
+        regrouping.run();
+        retrySlots = choice.retrySlots();
+        isChoiceCurrent = true;
+    }
+
+    // Halts
+
+    long nextHaltNumber() {
+        return lastHalt + 1;
+    }
+
+    /** Adds a halt, or replaces the one with its number. */
+    void put(Halt halt) {
+        halts.put(halt.number(), halt);
+        lastHalt = Math.max(lastHalt, halt.number());
+        needsReview = true;
+        isChoiceCurrent = false;
+    }
+
+    /** Ends some halts, and returns whether there were any. */
+    boolean endHalts(Predicate<Halt> isOver) {
+        List<Halt> over = halts.values().stream().filter(isOver).toList();
+        over.forEach(halt -> halts.remove(halt.number()));
+        isChoiceCurrent &= over.isEmpty();
+        return !over.isEmpty();
+    }
+
+    void endHaltsCausedBy(Predicate<String> paths) {
+        endHalts(halt -> !halt.isStop() && halt.targets().stream().anyMatch(paths));
+    }
+
+    /** Runs a review of the halts if an edit since the last one may concern them. The review's own edits need no further one. */
+    void reviewIfNeeded(Runnable review) {
+        if (needsReview) {
+            review.run();
+            needsReview = false;
+        }
+    }
+
+    // Roll-outs
+
+    /** Begins a roll-out without changes, and returns its number. */
+    long beginRollout(RolloutRecord.Start start) {
+        lastRollout++;
+        rollouts.put(lastRollout, new RolloutRecord(lastRollout, start, List.of()));
+        return lastRollout;
+    }
+
+    /** Lets the numbers of later roll-outs follow a given one. */
+    void numberRolloutsAfter(long number) {
+        lastRollout = number;
+    }
+
+    void tally(long rollout, RolloutRecord.Tally verdicts) {
+        rollouts.computeIfPresent(rollout, (number, known) -> known.plus(verdicts));
+    }
+
+    void endRollout(long number) {
+        rollouts.remove(number);
+    }
+
+    /** Replaces the errors of checks, and removes the rings from the tallies. */
+    void redact(String replacement) {
+        halts().stream()
+                .filter(halt -> !halt.error().isEmpty())
+                .forEach(halt -> halts.put(halt.number(), halt.withError(replacement)));
+        rollouts().forEach(rollout -> rollouts.put(rollout.number(), rollout.withoutRings()));
     }
 }

@@ -1,111 +1,65 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
-import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A target whose wanted input has not passed a wave. Immutable.
+ * A target with changes that have not passed a wave. It is deleted when it has passed them all. Only {@link StageTransitions} changes it.
+ * Immutable.
  *
- * @param sent the changes of the call that is on trial
- * @param turn the number of the last wave when it began to wait, or of the last one that it entered
+ * @param failure null unless a call has ended without a pass
+ * @param queuePosition the number of the last wave that it entered, or else of the last wave when it began to wait. The lowest goes first
  */
 public record RolloutTarget(
         String path,
-        Load load,
-        Stage stage,
-        List<Change> sent,
+        PendingChanges pending,
+        WaveStage stage,
         @Nullable Failure failure,
         Presence presence,
-        Invitation invitation,
-        long turn) {
-
-    /**
-     * The facts that follow from the tree.
-     *
-     * @param unit the lowest of the paths that moves connect with the target, which enter a wave together; empty for none
-     * @param since the sequence of the first commit that the target has not passed
-     * @param inputs the digests from which the changes were computed; empty after a pass. The planner does not read them
-     */
-    public record Load(List<Change> changes, Ring ring, String unit, long since, ByteString inputs) {}
-
-    /** The part that a carrier has in the waves. */
-    public enum Stage {
-        WAITING,
-        /** A member of the open wave before its call. */
-        ADMITTED,
-        /** A member whose call runs, is to be repeated, or has not lasted. */
-        CALLED,
-        APPLIED,
-        /** An applied member whose agent has to ask once more. */
-        SUMMONED,
-        /** A call runs outside of the wave, by an invitation. */
-        PROBED,
-        /** Such a call has succeeded, so the target is a member of the next wave. */
-        ARRIVED,
-        /** It needs no wave, and proves nothing. */
-        FREE,
-        FREE_CALLED
-    }
-
-    /** The chance that a call reaches the device. */
-    public enum Presence {
-        PRESENT,
-        /** Its agent has just returned, and may be one that asks only every few minutes. */
-        SPORADIC,
-        ABSENT
-    }
-
-    /** The permission to call a target for which no wave waits. */
-    public enum Invitation {
-        NONE,
-        /** More targets are invited than its changes have room for, so it needs one of {@link RolloutState#seats}. */
-        SCARCE,
-        OPEN
-    }
+        long queuePosition) {
 
     public List<Change> changes() {
-        return load.changes;
+        return pending.changes();
     }
 
     public Ring ring() {
-        return load.ring;
+        return pending.ring();
     }
 
-    public boolean isMember() {
-        return stage == Stage.ADMITTED || stage == Stage.CALLED || stage == Stage.APPLIED || stage == Stage.SUMMONED;
+    public boolean isInWave() {
+        return stage instanceof WaveStage.InWave;
     }
 
     public boolean isFree() {
-        return stage == Stage.FREE || stage == Stage.FREE_CALLED;
+        return stage instanceof WaveStage.Free || stage instanceof WaveStage.FreeCalled;
     }
 
     public boolean isAbsent() {
         return presence == Presence.ABSENT;
     }
 
-    /** Returns whether a call has begun that has no verdict yet. */
-    public boolean isOnTrial() {
-        return stage != Stage.WAITING && stage != Stage.ADMITTED && stage != Stage.FREE;
+    /** Returns whether a call has begun that has neither passed nor failed yet. */
+    public boolean awaitsVerdict() {
+        return !(stage instanceof WaveStage.Waiting
+                || stage instanceof WaveStage.Admitted
+                || stage instanceof WaveStage.Free);
     }
 
-    /** Returns whether the device may have another input than the passed one. */
-    public boolean isTouched() {
-        return failure != null || isOnTrial();
+    /** Returns whether the device may have received changes that it has not passed. */
+    public boolean isExposed() {
+        return failure != null || awaitsVerdict();
     }
 
     public boolean isTolerated() {
-        return failure != null && failure.holdsNothing();
+        return failure != null && failure.holdsNobody();
     }
 
-    /** Returns whether the target has to pass a wave of its own before the others go on. */
-    public boolean isSuspect() {
+    /** Returns whether the target is a <em>blocker</em>: it has failed, and must pass a wave of its own before others get its changes. */
+    public boolean isBlocker() {
         return failure != null
-                && !failure.holdsNothing()
+                && !failure.holdsNobody()
                 && !isFree()
                 && (failure.cause() != Failure.Cause.INTERRUPTED
                         || !unresolved().isEmpty());
@@ -115,15 +69,15 @@ public record RolloutTarget(
         return failure != null && failure.cause() == cause;
     }
 
-    boolean weighs(Failure.Weight weight) {
-        return failure != null && failure.weight() == weight;
+    boolean isHandledAs(Failure.Handling handling) {
+        return failure != null && failure.handling() == handling;
     }
 
     public List<Change> failedWith() {
         return failure == null ? List.of() : failure.changes();
     }
 
-    /** Returns the changes that it has failed with, and still carries. */
+    /** Returns the pending changes that it has failed with. */
     public List<Change> unresolved() {
         if (failure == null) {
             return List.of();
@@ -132,58 +86,52 @@ public record RolloutTarget(
         return changes().stream().filter(change -> failed.contains(change.id())).toList();
     }
 
-    /** Returns the changes that the tree has taken away during their trial, while nobody knows whether the device has survived them. */
+    /** Returns the pending changes that it has not failed with. */
+    List<Change> untried() {
+        return notFailed(changes());
+    }
+
+    /** Returns the changes that were sent, and reverted or replaced before their verdict. Nobody knows whether the device has survived them. */
     List<Change> withdrawn() {
         if (!hasFailed(Failure.Cause.INTERRUPTED)) {
             return List.of();
         }
-        Set<Long> carried = Change.ids(changes());
+        Set<Long> stillPending = Change.ids(changes());
         return failedWith().stream()
-                .filter(change -> !carried.contains(change.id()) && !change.isBare())
+                .filter(change -> !stillPending.contains(change.id()) && !change.isDetached())
                 .toList();
     }
 
-    /** Returns whether it carries nothing in the place of a withdrawn value, so that the sizes would let a sibling go beside it. */
-    boolean hasLeftItsSiblings() {
+    /** Returns whether a withdrawn change was reverted, and not replaced by another value in its place. */
+    boolean hasRevertedChange() {
         return failure != null
                 && withdrawn().stream()
                         .anyMatch(gone -> changes().stream()
                                 .noneMatch(change -> change.place().equals(gone.place())));
     }
 
-    /** Keeps only the values of the withdrawn changes. They then have no siblings, but make it a suspect if they are committed again. */
-    RolloutTarget withWithdrawnBare() {
-        Set<Long> gone = Change.ids(withdrawn());
-        List<Change> kept = failedWith().stream()
-                .map(change -> gone.contains(change.id()) ? change.bare() : change)
-                .toList();
-        return failure == null ? this : failed(new Failure(failure.cause(), failure.weight(), kept, failure.wave()));
-    }
-
-    /** Returns the changes with which it takes part in a wave, or has last failed. */
+    /** Returns the changes with which it takes part in a wave, or else has last failed. */
     public List<Change> tried() {
-        return isOnTrial() ? sent : stage == Stage.ADMITTED ? changes() : failedWith();
+        return awaitsVerdict() ? stage.sent() : stage instanceof WaveStage.Admitted ? changes() : failedWith();
     }
 
     /**
-     * Returns the changes that its pass proves. A further change may be an override that hides those with which it has failed. One in another
-     * place may hide their corrections too.
+     * Returns the sent changes for which a pass of this target widens the waves of others. Without a failure, these are all of them.
+     *
+     * <p>Suppose it has failed with {@code mtu=90}, and passes with {@code mtu=90} and {@code vlan=2}. The VLAN may have overridden the MTU, so
+     * only the VLAN is proven. The same holds if it passes with {@code mtu=1500} and {@code vlan=2}. With {@code mtu=1500} alone, or with
+     * {@code mtu=90} alone after a retry, that value is proven.
      */
-    List<Change> proved() {
+    List<Change> provenByPass() {
         if (failure == null) {
-            return sent;
+            return stage.sent();
         }
         Set<String> failedPlaces = failure.changes().stream().map(Change::place).collect(Collectors.toSet());
-        List<Change> further = notFailed(sent);
+        List<Change> further = notFailed(stage.sent());
         List<Change> elsewhere = further.stream()
                 .filter(change -> !failedPlaces.contains(change.place()))
                 .toList();
-        return !elsewhere.isEmpty() ? elsewhere : further.isEmpty() ? sent : further;
-    }
-
-    /** Returns the changes that it carries, and has not failed with. */
-    List<Change> untried() {
-        return notFailed(changes());
+        return !elsewhere.isEmpty() ? elsewhere : further.isEmpty() ? stage.sent() : further;
     }
 
     private List<Change> notFailed(List<Change> some) {
@@ -195,79 +143,39 @@ public record RolloutTarget(
         return !changes().isEmpty() && changes().get(0).kind() == Change.Kind.REMOVAL;
     }
 
-    boolean carriesAll(List<Change> some) {
+    /** Returns whether all of some changes are pending. */
+    boolean hasAll(List<Change> some) {
         return some.equals(changes()) || Change.ids(changes()).containsAll(Change.ids(some));
     }
 
-    boolean carriesOnly(List<Change> some) {
+    /** Returns whether all pending changes are among some. */
+    boolean hasOnly(List<Change> some) {
         return some.equals(changes()) || Change.ids(some).containsAll(Change.ids(changes()));
     }
 
-    /** Returns false for the old path of a move, which is not a device of its own. */
-    public boolean counts() {
+    /** Returns false for the old path of a move, whose device is counted at its new path. */
+    public boolean countsAsDevice() {
         return changes().size() != 1 || changes().get(0).kind() != Change.Kind.DEPARTURE;
     }
 
-    public RolloutTarget with(Load other) {
-        return new RolloutTarget(path, other, stage, sent, failure, presence, invitation, turn);
+    RolloutTarget with(PendingChanges other) {
+        return new RolloutTarget(path, other, stage, failure, presence, queuePosition);
     }
 
     RolloutTarget with(Presence other) {
-        return new RolloutTarget(path, load, stage, sent, failure, other, invitation, turn);
+        return new RolloutTarget(path, pending, stage, failure, other, queuePosition);
     }
 
-    RolloutTarget with(Invitation other) {
-        return new RolloutTarget(path, load, stage, sent, failure, presence, other, turn);
+    RolloutTarget withFailure(@Nullable Failure other) {
+        return new RolloutTarget(path, pending, stage, other, presence, queuePosition);
     }
 
-    RolloutTarget failed(@Nullable Failure other) {
-        return new RolloutTarget(path, load, stage, sent, other, presence, invitation, turn);
+    RolloutTarget at(WaveStage other) {
+        return new RolloutTarget(path, pending, other, failure, presence, queuePosition);
     }
 
-    public RolloutTarget at(Stage other, List<Change> called) {
-        return new RolloutTarget(path, load, other, called, failure, presence, invitation, turn);
-    }
-
-    RolloutTarget waiting() {
-        return at(Stage.WAITING, List.of()).with(Invitation.NONE);
-    }
-
-    public RolloutTarget entering(long wave) {
-        return new RolloutTarget(
-                path,
-                load,
-                stage == Stage.ARRIVED ? Stage.APPLIED : Stage.ADMITTED,
-                sent,
-                failure,
-                presence,
-                Invitation.NONE,
-                wave);
-    }
-
-    /** Returns the carrier as it leaves a trial without a verdict. An earlier failure keeps its cause and its weight. */
-    RolloutTarget interrupted(long wave) {
-        if (!isOnTrial()) {
-            return waiting();
-        }
-        return waiting()
-                .failed(
-                        failure == null
-                                ? new Failure(Failure.Cause.INTERRUPTED, Failure.Weight.SUSPECT, sent, wave)
-                                : new Failure(failure.cause(), failure.weight(), sent, failure.wave()));
-    }
-
-    /** Returns the carrier with an edit of all the changes that it names. */
-    RolloutTarget mapped(Function<List<Change>, List<Change>> edit, long since) {
-        UnaryOperator<List<Change>> all = list -> list.isEmpty() ? list : edit.apply(list);
-        return with(new Load(all.apply(changes()), load.ring, load.unit, since, load.inputs))
-                .at(stage, all.apply(sent))
-                .failed(
-                        failure == null
-                                ? null
-                                : new Failure(
-                                        failure.cause(),
-                                        failure.weight(),
-                                        all.apply(failure.changes()),
-                                        failure.wave()));
+    /** Returns the target as a member of the wave with a number. */
+    public RolloutTarget inWave(long number, WaveStage.InWave other) {
+        return new RolloutTarget(path, pending, other, failure, presence, number);
     }
 }

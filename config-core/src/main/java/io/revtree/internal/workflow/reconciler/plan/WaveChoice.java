@@ -1,44 +1,45 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Invitation;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Presence;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Stage;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The next wave, as a pure function of the carriers, the proofs, the halts and the rules. The room that its members leave goes to the
- * targets for which no wave must wait, as invitations.
+ * The choice of the next wave, as a pure function of a {@link RolloutState} without an open wave.
+ *
+ * <p>Suppose 20 switches wait for one change, with the sizes {@code 1,10%,100%}. None has passed it, so its groups have room for one, and the
+ * switch that has waited longest is the wave. After its pass there is room for one more, since a tenth of 20 is two. Then the other 18 follow.
  */
 final class WaveChoice {
 
-    /** Any removal may wipe the device of an addition, so removals go first among equals. */
-    private static final Comparator<RolloutTarget> LONGEST_WAIT = Comparator.comparingLong(RolloutTarget::turn)
+    /** The members of the next wave, which may be none, and the targets that may be retried beside it. */
+    record Chosen(List<RolloutTarget> members, Map<String, RetryPermit> retryPermits, long retrySlots) {}
+
+    /** A removal may wipe the device of an addition, so removals go first among equals. */
+    private static final Comparator<RolloutTarget> LONGEST_WAIT = Comparator.comparingLong(RolloutTarget::queuePosition)
             .thenComparingLong(WaveChoice::oldestCommit)
             .thenComparing(RolloutTarget::ring)
-            .thenComparing(carrier -> !carrier.isRemoved())
+            .thenComparing(target -> !target.isRemoved())
             .thenComparing(RolloutTarget::path);
 
-    /** One target, or those that moves connect. */
-    private record Unit(List<RolloutTarget> carriers) {
+    /** One target, or all the targets that moves connect, which enter a wave only together. */
+    private record Candidate(List<RolloutTarget> targets) {
+
         Ring ring() {
-            return carriers.get(0).ring();
+            return targets.get(0).ring();
         }
 
         boolean all(Predicate<RolloutTarget> condition) {
-            return carriers.size() == 1
-                    ? condition.test(carriers.get(0))
-                    : carriers.stream().allMatch(condition);
+            return targets.size() == 1
+                    ? condition.test(targets.get(0))
+                    : targets.stream().allMatch(condition);
         }
 
         boolean any(Predicate<RolloutTarget> condition) {
@@ -46,237 +47,187 @@ final class WaveChoice {
         }
     }
 
-    final List<RolloutTarget> members = new ArrayList<>();
-    final Map<String, Invitation> invitations = new HashMap<>();
-    long seats = WaveSizes.UNLIMITED;
-
+    private final List<RolloutTarget> targets;
+    private final Set<String> recoveringPlaces;
     private final Holds holds;
-    private final Set<String> undecided;
-    private final Map<Long, Long> proofs;
-    private final WaveSizes sizes;
+    private final WaveRoom room;
 
-    /** The numbers of carriers by key. */
-    private final Map<Long, Long> waiting = new HashMap<>();
+    private final List<RolloutTarget> members = new ArrayList<>();
+    private final Map<String, RetryPermit> retryPermits = new HashMap<>();
+    private long retrySlots = WaveSizes.UNLIMITED;
 
-    /** The places that the wave has left, for the keys that have more carriers than places. */
-    private final Map<Long, Long> room = new HashMap<>();
+    private WaveChoice(RolloutState state, Set<String> recoveringPlaces, WaveRules rules) {
+        this.targets = state.needingWave();
+        this.recoveringPlaces = recoveringPlaces;
+        this.holds = new Holds(state, rules);
+        this.room = new WaveRoom(targets, state.passed().counts(), rules.sizes());
+    }
 
-    private final ChangesCache<List<Long>> limited = new ChangesCache<>(changes ->
-            Change.sizedKeys(changes).stream().filter(room::containsKey).toList());
-    private final ChangesCache<LongUnaryOperator> recoveries = new ChangesCache<>(Change::recoveryKeys);
+    /** @param recoveringPlaces the places whose changes wait, because a canary is still getting a revert there */
+    static Chosen of(RolloutState state, Set<String> recoveringPlaces, WaveRules rules) {
+        return new WaveChoice(state, recoveringPlaces, rules).choose();
+    }
 
-    /**
-     * @param staged the carriers, of which none is a member or free
-     * @param undecided the places whose changes wait for a canary on its way back
-     */
-    WaveChoice(
-            List<RolloutTarget> staged,
-            Map<Long, Long> proofs,
-            Collection<Halt> halts,
-            Set<String> undecided,
-            WaveRules rules) {
-        this.undecided = undecided;
-        this.proofs = proofs;
-        sizes = rules.sizes();
-        holds = new Holds(staged, halts, rules);
-        measureRoom(staged);
-        List<RolloutTarget> early = staged.stream().filter(RolloutTarget::isOnTrial).toList();
-        early.forEach(carrier -> take(Change.sizedKeys(carrier.sent())));
-        List<RolloutTarget> arrived = early.stream()
-                .filter(carrier -> carrier.stage() == Stage.ARRIVED)
+    private Chosen choose() {
+        // 1. The targets that were retried beside the last wave have their changes already, and use up room. Those that have returned
+        //    are members, one ring at a time.
+        List<RolloutTarget> retried =
+                targets.stream().filter(RolloutTarget::awaitsVerdict).toList();
+        retried.forEach(room::takeForSent);
+        List<RolloutTarget> returned = retried.stream()
+                .filter(target -> target.stage() instanceof WaveStage.Returned)
                 .toList();
-        arrived.stream()
-                .filter(carrier -> carrier.ring().equals(arrived.get(0).ring()))
+        returned.stream()
+                .filter(target -> target.ring().equals(returned.get(0).ring()))
                 .forEach(members::add);
 
-        List<Unit> ready = readyUnits(staged);
-        List<Unit> candidates = candidates(ready);
+        // 2. The first candidate decides the ring. Nobody is admitted while a retried target of another ring awaits its verdict.
+        List<Candidate> unheld = unheld();
+        List<Candidate> preferred = preferred(unheld);
         Ring ring = Stream.concat(
-                        candidates.stream().map(Unit::ring), early.stream().map(RolloutTarget::ring))
+                        preferred.stream().map(Candidate::ring), retried.stream().map(RolloutTarget::ring))
                 .findFirst()
                 .orElse(null);
-        if (early.stream().allMatch(carrier -> carrier.ring().equals(ring))) {
-            // A device that an earlier value has touched is the canary of the next one too.
-            candidates.stream()
-                    .filter(unit -> unit.ring().equals(ring))
-                    .sorted(Comparator.comparing(unit -> !unit.any(RolloutTarget::isTouched)))
-                    .forEach(this::admit);
-            invite(ready.stream()
-                    .filter(unit -> (ring == null || unit.ring().equals(ring)) && !unit.all(this::isAwaitable))
+        if (retried.stream().allMatch(target -> target.ring().equals(ring))) {
+            // 3. Candidates are admitted while their groups have room. A device that has had an unpassed value is the next canary too.
+            preferred.stream()
+                    .filter(candidate -> candidate.ring().equals(ring))
+                    .sorted(Comparator.comparing(candidate -> !candidate.any(RolloutTarget::isExposed)))
+                    .forEach(this::admitIfRoom);
+
+            // 4. The remaining room goes to the targets for which a wave cannot wait.
+            permitRetries(unheld.stream()
+                    .filter(candidate ->
+                            (ring == null || candidate.ring().equals(ring)) && !candidate.all(this::canBeAwaited))
                     .toList());
         }
+        return new Chosen(members, retryPermits, retrySlots);
     }
 
-    private void measureRoom(List<RolloutTarget> staged) {
-        ChangesCache.forEachRun(
-                staged,
-                carrier -> carrier.weighs(Failure.Weight.ACCEPTED) ? carrier.untried() : carrier.changes(),
-                (changes, count) -> Change.sizedKeys(changes).forEach(key -> waiting.merge(key, count, Long::sum)));
-        // A device keeps the change of its running call, even if the tree has taken it away.
-        for (RolloutTarget carrier : staged) {
-            if (!carrier.sent().isEmpty()) {
-                Set<Long> lost = Change.sizedKeys(carrier.sent());
-                lost.removeAll(Change.sizedKeys(carrier.changes()));
-                lost.forEach(key -> waiting.merge(key, 1L, Long::sum));
-            }
-        }
-        waiting.forEach((key, count) -> {
-            long places = count == 1 ? WaveSizes.UNLIMITED : sizes.room(proofs.getOrDefault(key, 0L), count);
-            if (places != WaveSizes.UNLIMITED) {
-                room.put(key, places);
-            }
-        });
-    }
-
-    /** Returns the places that a limited key has left for a unit. The waves of failed targets also grow by their recoveries. */
-    private long roomFor(Unit unit, long key) {
-        long left = room.getOrDefault(key, 0L);
-        RolloutTarget carrier = unit.carriers.get(0);
-        if (carrier.failure() == null || unit.carriers.size() > 1) {
-            return left;
-        }
-        long proved = proofs.getOrDefault(key, 0L);
-        long recovered = proofs.getOrDefault(recoveries.apply(carrier.changes()).applyAsLong(key), 0L);
-        long count = waiting.getOrDefault(key, 0L);
-        return recovered > proved ? left + sizes.room(recovered, count) - sizes.room(proved, count) : left;
-    }
-
-    private static long oldestCommit(RolloutTarget carrier) {
+    private static long oldestCommit(RolloutTarget target) {
         long oldest = Long.MAX_VALUE;
-        for (Change change : carrier.changes()) {
+        for (Change change : target.changes()) {
             oldest = Math.min(
                     oldest,
-                    change.isInCommit() ? change.commit() : carrier.load().since());
+                    change.countsForCommit()
+                            ? change.commit()
+                            : target.pending().since());
         }
         return oldest;
     }
 
-    /** Returns the units that only the sizes may hold, the longest waiting first. */
-    private List<Unit> readyUnits(List<RolloutTarget> staged) {
-        Set<String> held = new HashSet<>();
-        List<RolloutTarget> ready = new ArrayList<>();
-        for (RolloutTarget carrier : staged) {
-            if (carrier.stage() != Stage.ARRIVED && isReady(carrier)) {
-                ready.add(carrier);
+    /** Returns the candidates that nothing but the sizes may hold, the longest waiting first. */
+    private List<Candidate> unheld() {
+        Set<String> heldMoves = new HashSet<>();
+        List<RolloutTarget> unheld = new ArrayList<>();
+        for (RolloutTarget target : targets) {
+            if (target.stage() instanceof WaveStage.Returned || isHeld(target)) {
+                heldMoves.add(target.pending().move());
             } else {
-                held.add(carrier.load().unit());
+                unheld.add(target);
             }
         }
-        ready.sort(LONGEST_WAIT);
-        Map<String, Unit> moves = new HashMap<>();
-        List<Unit> units = new ArrayList<>();
-        for (RolloutTarget carrier : ready) {
-            String move = carrier.load().unit();
-            if (move.isEmpty()) {
-                units.add(new Unit(List.of(carrier)));
-            } else if (!held.contains(move)) {
-                Unit unit = moves.computeIfAbsent(move, first -> new Unit(new ArrayList<>()));
-                if (unit.carriers.isEmpty()) {
-                    units.add(unit);
+        unheld.sort(LONGEST_WAIT);
+        Map<String, Candidate> moves = new HashMap<>();
+        List<Candidate> candidates = new ArrayList<>();
+        for (RolloutTarget target : unheld) {
+            if (!target.pending().isPartOfMove()) {
+                candidates.add(new Candidate(List.of(target)));
+            } else if (!heldMoves.contains(target.pending().move())) {
+                Candidate move =
+                        moves.computeIfAbsent(target.pending().move(), first -> new Candidate(new ArrayList<>()));
+                if (move.targets.isEmpty()) {
+                    candidates.add(move);
                 }
-                unit.carriers.add(carrier);
+                move.targets.add(target);
             }
         }
-        return units;
+        return candidates;
     }
 
-    /** Two suspects may each want the change of the other, so a suspect waits only for one that is stuck. */
-    private boolean isReady(RolloutTarget carrier) {
-        if (!holds.allowsProbe(carrier)
-                || holds.predecessor(carrier) != null
-                || (!undecided.isEmpty()
-                        && carrier.changes().stream().map(Change::place).anyMatch(undecided::contains))) {
+    private boolean isHeld(RolloutTarget target) {
+        if (!holds.allowsRetry(target)
+                || holds.predecessor(target) != null
+                || (!recoveringPlaces.isEmpty()
+                        && target.changes().stream().map(Change::place).anyMatch(recoveringPlaces::contains))) {
+            return true;
+        }
+        RolloutTarget blocker = holds.blocker(target);
+        if (blocker == null) {
             return false;
         }
-        RolloutTarget suspect = holds.suspect(carrier);
-        return suspect == null
-                || (!holds.isStuck(suspect)
-                        && ((carrier.isSuspect() && isAwaitable(carrier)) || isSameUnit(carrier, suspect)));
+        // Two blockers may each want the change of the other, so a blocker waits only for one that is stuck.
+        boolean mayGoBeside = (target.isBlocker() && canBeAwaited(target)) || isSameMove(target, blocker);
+        return holds.isStuck(blocker) || !mayGoBeside;
     }
 
-    private static boolean isSameUnit(RolloutTarget one, RolloutTarget other) {
-        return !one.load().unit().isEmpty()
-                && one.load().unit().equals(other.load().unit());
+    private static boolean isSameMove(RolloutTarget one, RolloutTarget other) {
+        return one.pending().isPartOfMove()
+                && one.pending().move().equals(other.pending().move());
     }
 
-    /** Returns whether a wave may wait for the call of a carrier. */
-    private boolean isAwaitable(RolloutTarget carrier) {
-        return carrier.stage() == Stage.WAITING
-                && (carrier.isSuspect()
-                        ? !holds.isStuck(carrier)
-                        : carrier.presence() == Presence.PRESENT && !carrier.isTolerated());
+    /** Returns whether a wave may wait for the call of a target, which is then likely to answer. */
+    private boolean canBeAwaited(RolloutTarget target) {
+        return target.stage() instanceof WaveStage.Waiting
+                && (target.isBlocker()
+                        ? !holds.isStuck(target)
+                        : target.presence() == Presence.PRESENT && !target.isTolerated());
     }
 
     /**
-     * Suspects and the canaries that have left their siblings go first, in waves of their own, and of these the ones that wait for no other, or
-     * only for a group of another.
+     * Returns the candidates from which the wave is filled. Blockers, and canaries whose change was reverted, must recover before any healthy
+     * target goes on, so they get waves of their own. The first of these sets that is not empty is taken:
+     *
+     * <ol>
+     *   <li>the recovering candidates that wait for no other blocker. If a blocker has returned and is a member already, only these may join it;
+     *   <li>the recovering ones that would not get the very value with which another has failed;
+     *   <li>all recovering ones;
+     *   <li>all candidates.
+     * </ol>
      */
-    private List<Unit> candidates(List<Unit> ready) {
-        List<Unit> all = ready.stream()
-                .filter(unit -> unit.all(this::isAwaitable) && fits(unit, limitedKeys(unit, RolloutTarget::changes)))
+    private List<Candidate> preferred(List<Candidate> unheld) {
+        List<Candidate> all = unheld.stream()
+                .filter(candidate ->
+                        candidate.all(this::canBeAwaited) && room.fits(candidate.targets, RolloutTarget::changes))
                 .toList();
-        List<Unit> suspects = all.stream()
-                .filter(unit -> unit.any(carrier -> carrier.isSuspect() || carrier.hasLeftItsSiblings()))
+        List<Candidate> recovering = all.stream()
+                .filter(candidate -> candidate.any(target -> target.isBlocker() || target.hasRevertedChange()))
                 .toList();
-        List<Unit> first = suspects.stream()
-                .filter(unit -> unit.all(carrier -> holds.suspect(carrier) == null))
+        List<Candidate> unblocked = recovering.stream()
+                .filter(candidate -> candidate.all(target -> holds.blocker(target) == null))
                 .toList();
-        if (!first.isEmpty() || members.stream().anyMatch(RolloutTarget::isSuspect)) {
-            return first;
+        if (!unblocked.isEmpty() || members.stream().anyMatch(RolloutTarget::isBlocker)) {
+            return unblocked;
         }
-        List<Unit> second = suspects.stream()
-                .filter(unit -> !unit.any(holds::wantsFailedValue))
+        List<Candidate> withoutFailedValue = recovering.stream()
+                .filter(candidate -> !candidate.any(holds::wantsFailedValue))
                 .toList();
-        return !second.isEmpty() ? second : suspects.isEmpty() ? all : suspects;
+        return !withoutFailedValue.isEmpty() ? withoutFailedValue : recovering.isEmpty() ? all : recovering;
     }
 
-    private void admit(Unit unit) {
-        List<Long> keys = limitedKeys(unit, RolloutTarget::changes);
-        if (fits(unit, keys)) {
-            take(keys);
-            members.addAll(unit.carriers);
-        }
-    }
-
-    /** Nobody knows which absent target answers first, so all are invited, and the seats limit their calls. */
-    private void invite(List<Unit> units) {
-        List<Unit> invited = units.stream()
-                .filter(unit -> fits(unit, limitedKeys(unit, RolloutTarget::untried)))
-                .toList();
-        boolean mixesRings = invited.stream().map(Unit::ring).distinct().count() > 1;
-        seats = mixesRings ? 1 : seats;
-        for (Unit unit : invited) {
-            List<Long> keys = limitedKeys(unit, RolloutTarget::untried);
-            keys.forEach(key -> seats = Math.min(seats, roomFor(unit, key)));
-            Invitation invitation = keys.isEmpty() && !mixesRings ? Invitation.OPEN : Invitation.SCARCE;
-            // Without an invitation, the end of a running call leads to a new choice, which can use its place.
-            unit.carriers.stream()
-                    .filter(carrier -> carrier.stage() == Stage.WAITING
-                            || (invitation == Invitation.OPEN && carrier.ring().equals(Ring.UNSET)))
-                    .forEach(carrier -> invitations.put(carrier.path(), invitation));
+    private void admitIfRoom(Candidate candidate) {
+        if (room.fits(candidate.targets, RolloutTarget::changes)) {
+            room.take(candidate.targets);
+            members.addAll(candidate.targets);
         }
     }
 
-    private List<Long> limitedKeys(Unit unit, Function<RolloutTarget, List<Change>> changes) {
-        return limited.apply(
-                unit.carriers.size() == 1
-                        ? changes.apply(unit.carriers.get(0))
-                        : unit.carriers.stream()
-                                .map(changes)
-                                .flatMap(List::stream)
-                                .toList());
-    }
-
-    private boolean fits(Unit unit, List<Long> keys) {
-        for (Long key : keys) {
-            if (roomFor(unit, key) <= 0) {
-                return false;
-            }
+    /** Nobody knows which absent target answers first, so all that would fit get a permit, and the slots limit their calls. */
+    private void permitRetries(List<Candidate> candidates) {
+        List<Candidate> fitting = candidates.stream()
+                .filter(candidate -> room.fits(candidate.targets, RolloutTarget::untried))
+                .toList();
+        boolean mixesRings = fitting.stream().map(Candidate::ring).distinct().count() > 1;
+        retrySlots = mixesRings ? 1 : retrySlots;
+        for (Candidate candidate : fitting) {
+            OptionalLong left = room.left(candidate.targets, RolloutTarget::untried);
+            retrySlots = Math.min(retrySlots, left.orElse(retrySlots));
+            RetryPermit permit = left.isEmpty() && !mixesRings ? RetryPermit.UNLIMITED : RetryPermit.NEEDS_SLOT;
+            // A target whose retry is running gets no limited permit. The end of its call then causes a new choice, which can use its room.
+            candidate.targets.stream()
+                    .filter(target -> target.stage() instanceof WaveStage.Waiting
+                            || (permit == RetryPermit.UNLIMITED && target.ring().equals(Ring.UNSET)))
+                    .forEach(target -> retryPermits.put(target.path(), permit));
         }
-        return true;
-    }
-
-    private void take(Collection<Long> keys) {
-        keys.forEach(key -> room.computeIfPresent(key, (same, places) -> places - 1));
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The cumulative sizes of waves, such as {@code 1,10%,100%}. Immutable. */
 public final class WaveSizes {
 
-    /** Most sizes, and most waves of a forecast. */
+    /** The limit on the number of sizes, and on the waves of a forecast. */
     private static final int WAVES_MAX = 100;
 
     static final long UNLIMITED = Long.MAX_VALUE / 2;
@@ -62,7 +62,7 @@ public final class WaveSizes {
         return new IllegalArgumentException(problem + "; write growing sizes such as 1,10%,100%");
     }
 
-    /** Returns how many of the waiting carriers of a change the next wave may have; {@link #UNLIMITED} if it is the last one. */
+    /** Returns how many of the waiting targets the next wave may have; {@link #UNLIMITED} if it is the last one. */
     long room(long passed, long waiting) {
         for (Size size : sizes) {
             long end = size.of(passed + waiting);
@@ -73,7 +73,7 @@ public final class WaveSizes {
         return UNLIMITED;
     }
 
-    /** Returns the fewest waves in which a change can reach its waiting carriers, each as their rings. The hundredth has all the rest. */
+    /** Returns the fewest waves in which a change can reach the waiting targets, each wave as the rings of its targets. The hundredth has all the rest. */
     public List<List<Ring>> forecast(long passed, Stream<Ring> waiting) {
         List<Ring> rings = waiting.sorted().toList();
         List<List<Ring>> waves = new ArrayList<>();

@@ -7,9 +7,9 @@ import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.input.Read;
-import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.ledger.LedgerProtos.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -29,6 +29,10 @@ final class CauseSearch {
     private final BiPredicate<String, String> isKnowable;
     private int comparisonsLeft;
 
+    /**
+     * @param isKnowable whether the caller may know all that the calls for a target get from a path
+     * @param comparisons the number of comparisons after which the search is spent
+     */
     CauseSearch(Timeline timeline, BiPredicate<String, String> isKnowable, int comparisons) {
         this.comparisonsLeft = comparisons;
         this.timeline = timeline;
@@ -48,10 +52,10 @@ final class CauseSearch {
      * @param isApplied whether the suspect state is the applied one, as after a failed check
      */
     @Nullable
-    List<CommitObject> causes(String path, Result last, long since, boolean isApplied) {
+    List<CommitObject> causes(String path, CallResult last, long since, boolean isApplied) {
         // A call that fails early has not come to the read that made it due.
-        List<Read> reads = Stream.concat(last.getReadsList().stream(), LedgerRecords.appliedReads(last).stream())
-                .map(read -> new Read(read.getRead()))
+        List<Read> reads = Stream.concat(last.input().reads().stream(), last.appliedReads().stream())
+                .map(ReadResult::read)
                 .distinct()
                 .toList();
         if (!isKnowable.test(path, path)
@@ -60,8 +64,8 @@ final class CauseSearch {
             return null;
         }
         long head = timeline.head().commit().sequence();
-        boolean isCalled = (isApplied || last.getFailed()) && last.getGiven() >= since;
-        long until = isCalled ? Math.min(last.getGiven(), head) : head;
+        boolean isCalled = (isApplied || last.hasFailed()) && last.givenCommit() >= since;
+        long until = isCalled ? Math.min(last.givenCommit(), head) : head;
         try {
             // A retry makes a target due at the head, which need not have changed it.
             CommitState first = timeline.at(Math.min(since, until));
@@ -79,13 +83,13 @@ final class CauseSearch {
         }
     }
 
-    private static boolean hasAppliedState(CommitState state, String path, Result last) {
+    private static boolean hasAppliedState(CommitState state, String path, CallResult last) {
         return last.hasApplied()
-                && (RecordIds.id(last.getApplied().getCommit())
+                && (RecordIds.id(last.applied().commit())
                                 .equals(state.commit().id())
                         || (state.has(path)
-                                && state.content(path).equals(last.getApplied().getState())
-                                && LedgerRecords.appliedReads(last).stream().allMatch(state::isSame)));
+                                && state.content(path).equals(last.applied().content())
+                                && last.appliedReads().stream().allMatch(state::isSame)));
     }
 
     /** Adds the changing commits after one sequence and up to another. Returns false if it needs a pruned one. */
@@ -101,14 +105,14 @@ final class CauseSearch {
         comparisonsLeft -= 1 + reads.size();
         CommitStep step = new CommitStep(before, after);
         List<Read> changed = reads.stream().filter(step::changes).toList();
-        if (changed.isEmpty() && !step.changes(path, null)) {
+        if (changed.isEmpty() && !step.changesNode(path)) {
             return true;
         }
         if (to - from > 1) {
             long middle = (from + to) / 2;
             return bisect(path, changed, from, middle, found) && bisect(path, changed, middle, to, found);
         }
-        if (!after.commit().isSchemaUpgrade() || new CommitStep(after.layeredAs(before), after).changes(path, null)) {
+        if (!after.commit().isSchemaUpgrade() || new CommitStep(after.layeredAs(before), after).changesNode(path)) {
             found.add(after.commit());
         }
         return true;

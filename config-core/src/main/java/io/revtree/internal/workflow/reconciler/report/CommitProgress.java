@@ -1,19 +1,22 @@
 package io.revtree.internal.workflow.reconciler.report;
 
-import io.revtree.internal.workflow.reconciler.device.Handovers;
+import io.revtree.internal.workflow.reconciler.device.PendingMoves;
+import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.plan.Change;
+import io.revtree.internal.workflow.reconciler.plan.ChangeGroup;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.internal.workflow.reconciler.stored.PauseState;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The judgement of one commit by the targets that it has made due. For one use by one thread. */
+/** The decision whether a commit with a deadline is applied, has failed, or still waits, by the targets that it has made due. For one use by one thread. */
 final class CommitProgress {
 
     static final int NAMED_MAX = 5;
@@ -21,28 +24,28 @@ final class CommitProgress {
     private final LedgerRecords records;
     private final long at;
     private final Set<String> targets;
-    private final Map<Long, Long> proofs;
+    private final Map<ChangeGroup, Long> passed;
 
     CommitProgress(LedgerRecords records, CommitStep step) {
         this.records = records;
         this.at = step.sequence();
-        this.proofs = records.rolloutState().proofs.counts();
+        this.passed = records.rollouts().passed().counts();
         this.targets = step.madeDue(
-                records, reader -> reader.getFrom() <= at && (reader.getUntil() == 0 || at < reader.getUntil()));
+                records, ReaderIndex.Filter.at(at));
     }
 
     Progress judge() {
         List<TargetState> lacking =
                 targets.stream().map(records::state).filter(this::lacksCommit).toList();
         for (TargetState row : lacking) {
-            RolloutTarget carrier = records.carrier(row.path());
+            RolloutTarget target = records.rollouts().target(row.path());
             if (row.trouble().refusedBefore() > at
                     && row.since() <= at
-                    && (carrier == null || isBlamedFor(carrier.failedWith()))) {
+                    && (target == null || isBlamedFor(target.failedWith()))) {
                 return new Progress(true, false, row.path(), row.trouble().error());
             }
         }
-        for (Halt halt : records.rolloutState().halts.values()) {
+        for (Halt halt : records.rollouts().halts()) {
             String cause = lacking.stream()
                     .map(TargetState::path)
                     .filter(halt.targets()::contains)
@@ -61,8 +64,8 @@ final class CommitProgress {
         // A copy does not know what the devices have, not even those that it has no record of.
         boolean isApplied = lacking.size() < targets.size()
                 && lacking.stream().allMatch(row -> isExcused(records, row))
-                && !records.header().getIncomplete()
-                && records.header().getPause() != Header.Pause.COPY;
+                && !records.position().isIncomplete()
+                && records.pause().reason() != PauseState.Reason.COPY;
         return new Progress(
                 !targets.isEmpty(),
                 isApplied,
@@ -70,7 +73,7 @@ final class CommitProgress {
                 null,
                 false,
                 lacking.stream()
-                        .filter(row -> row.hasError() || records.isAbsent(row))
+                        .filter(row -> row.hasError() || TargetPresence.isAbsent(records, row))
                         .limit(NAMED_MAX)
                         .map(TargetState::path)
                         .toList());
@@ -83,36 +86,38 @@ final class CommitProgress {
     }
 
     private boolean lacksCommit(TargetState row) {
-        RolloutTarget carrier = records.carrier(row.path());
+        RolloutTarget target = records.rollouts().target(row.path());
         return (!row.isApplied() && !row.isDrifted() && row.since() <= at)
-                || (carrier != null && carrier.load().since() <= at);
+                || (target != null && target.pending().since() <= at);
     }
 
-    /** A device that has fallen silent after its call is never excused. Nor is a new path that waits for a move: it may well answer. */
+    /** Returns whether {@code --excuse-absent} lets a commit be confirmed without a target. A device that has fallen silent after its call is
+     * never excused, since the commit may have cut it off. Nor is the new path of a move, which has not been tried yet. */
     static boolean isExcused(LedgerRecords records, TargetState row) {
-        if (!records.header().getExcusesAbsent()
+        if (!records.settings().excusesAbsent()
                 || row.isApplied()
-                || !records.isAbsent(row)
-                || Handovers.isWaiting(records, row)
+                || !TargetPresence.isAbsent(records, row)
+                || PendingMoves.waitsForRemoval(records, row)
                 || (row.trouble().attempts() > 0 && !row.trouble().isAbsence())) {
             return false;
         }
-        RolloutTarget carrier = records.carrier(row.path());
-        return carrier == null
-                || !(carrier.isMember()
-                        || (carrier.isSuspect() && !carrier.unresolved().isEmpty()));
+        RolloutTarget target = records.rollouts().target(row.path());
+        return target == null
+                || !(target.isInWave()
+                        || (target.isBlocker() && !target.unresolved().isEmpty()));
     }
 
-    /** Returns whether a failure can only be the fault of this commit. A commit that has passed elsewhere is cleared by one that has not. */
+    /** Returns whether a failure can only be the fault of this commit. If a switch fails with the changes of two commits, and only one of them has
+     * passed on another switch, the other commit gets the blame. */
     private boolean isBlamedFor(Collection<Change> failed) {
         List<Change> all = failed.stream()
                 .filter(change -> change.kind() != Change.Kind.REPETITION)
                 .toList();
-        List<Change> unproved = all.stream()
-                .filter(change -> proofs.getOrDefault(change.commitGroup(), 0L) == 0)
+        List<Change> unpassed = all.stream()
+                .filter(change -> passed.getOrDefault(ChangeGroup.ofCommitInPlace(change), 0L) == 0)
                 .toList();
         return !all.isEmpty()
-                && (unproved.isEmpty() ? all : unproved)
+                && (unpassed.isEmpty() ? all : unpassed)
                         .stream().allMatch(change -> change.commit() == at || change.commit() == 0);
     }
 }

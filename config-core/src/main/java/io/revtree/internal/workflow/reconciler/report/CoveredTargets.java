@@ -7,9 +7,10 @@ import io.revtree.internal.tree.diff.ChangedFields;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.ledger.LedgerProtos.Result;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +48,14 @@ final class CoveredTargets {
         if (step == null) {
             return;
         }
-        Set<String> targets = step.madeDue(records, reader -> true);
+        Set<String> targets = step.madeDue(records, ReaderIndex.Filter.ALL);
         ChangedFields values = changedBy(step);
         later.forEach((at, rollback) -> {
             CommitStep cover = timeline.stepTo(at);
             if (cover == null || !changedBy(cover).overlaps(values)) {
                 return;
             }
-            for (String path : cover.madeDue(records, reader -> true)) {
+            for (String path : cover.madeDue(records, ReaderIndex.Filter.ALL)) {
                 if (targets.contains(path) && !isAppliedBefore(repository, records.result(path), at)) {
                     needed.merge(path, rollback, Math::max);
                 }
@@ -67,10 +68,10 @@ final class CoveredTargets {
     }
 
     /** Returns whether the last successful call had the waiting commit, and not yet a later one. */
-    private boolean isAppliedBefore(Repository repository, @Nullable Result last, long later) {
+    private boolean isAppliedBefore(Repository repository, @Nullable CallResult last, long later) {
         CommitObject applied = last == null || !last.hasApplied()
                 ? null
-                : repository.commits().find(RecordIds.id(last.getApplied().getCommit()));
+                : repository.commits().find(RecordIds.id(last.applied().commit()));
         return applied != null && applied.sequence() >= sequence && applied.sequence() < later;
     }
 

@@ -9,10 +9,9 @@ import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
-import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Header;
-import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.internal.workflow.reconciler.stored.PauseState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,12 +23,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The failures of one reconciler in groups. All targets are counted, and a bounded number are traced. For one use by one thread. */
+/** The failures of one reconciler in groups of similar errors, each with the commits that may have caused it. All targets are counted, but
+ * the commits are searched only for a sample. For one use by one thread. */
 final class FailureReport {
 
     private static final int GROUPS_MAX = 20;
@@ -45,31 +43,25 @@ final class FailureReport {
     private final String name;
     private final LedgerRecords records;
     private final VisibleTargets visible;
-    private final BiPredicate<String, String> isKnowable;
+    private final Redaction redaction;
     private final Timeline timeline;
     private final Map<Kind, Map<String, String>> errors = new EnumMap<>(Kind.class);
     private final Map<String, Long> dueSince = new HashMap<>();
 
-    /** @param isKnowable whether the caller may know all that the calls for a target get from a path */
-    FailureReport(
-            String name,
-            LedgerRecords records,
-            VisibleTargets visible,
-            BiPredicate<String, String> isKnowable,
-            Timeline timeline) {
-        this.isKnowable = isKnowable;
-        this.name = name;
-        this.records = records;
-        this.visible = visible;
+    FailureReport(LedgerView view, Timeline timeline) {
+        this.name = view.name();
+        this.records = view.records();
+        this.visible = view.visible();
+        this.redaction = view.redaction();
         this.timeline = timeline;
     }
 
-    /** Returns the largest groups. The functions return errors and commits as the caller may see them. */
-    List<FailureGroup> groups(Function<TargetState, @Nullable String> errorOf, Function<CommitObject, Commit> shown) {
+    /** Returns the largest groups. The function returns a commit as the caller may see it. */
+    List<FailureGroup> groups(Function<CommitObject, Commit> shown) {
         // The reasons of brakes and halts tell of other targets.
-        boolean holdsRemovals = visible.isAll() && records.header().getPause() == Header.Pause.REMOVALS;
-        records.pending().filter(row -> visible.has(row.path())).forEach(row -> {
-            String error = errorOf.apply(row);
+        boolean holdsRemovals = visible.isAll() && records.pause().reason() == PauseState.Reason.REMOVALS;
+        records.targets().all().filter(row -> visible.has(row.path())).forEach(row -> {
+            String error = redaction.error(row);
             if (error != null) {
                 add(row.isDrifted() || row.isDisputed() ? Kind.DRIFT : Kind.CALL, row.path(), error, row.since());
             } else if (holdsRemovals && row.countsAsRemoval()) {
@@ -77,7 +69,7 @@ final class FailureReport {
             }
         });
         if (visible.isAll()) {
-            records.rolloutState().halts.values().stream()
+            records.rollouts().halts().stream()
                     .filter(halt -> !halt.isStop())
                     .forEach(this::addFailedMembers);
         }
@@ -96,13 +88,13 @@ final class FailureReport {
 
     private void addFailedMembers(Halt halt) {
         halt.targets().stream()
-                .flatMap(path -> Stream.ofNullable(records.carrier(path)))
-                .filter(RolloutTarget::isSuspect)
+                .flatMap(path -> Stream.ofNullable(records.rollouts().target(path)))
+                .filter(RolloutTarget::isBlocker)
                 .forEach(failed -> add(
                         Kind.WAVE,
                         failed.path(),
                         halt.error().isEmpty() ? halt.reason() : halt.error(),
-                        failed.load().since()));
+                        failed.pending().since()));
     }
 
     private void add(Kind kind, String path, String error, long since) {
@@ -114,7 +106,7 @@ final class FailureReport {
     private FailureGroup traced(Alike group, int comparisons, Function<CommitObject, Commit> shown) {
         List<String> sample = new ArrayList<>(group.kind == Kind.DRIFT ? List.of() : group.paths);
         Collections.shuffle(sample, new Random(0)); // neighbours tend to share their history
-        CauseSearch search = new CauseSearch(timeline, isKnowable, comparisons);
+        CauseSearch search = new CauseSearch(timeline, redaction::showsWhole, comparisons);
         Map<CommitObject, Integer> changed = new TreeMap<>(Comparator.comparingLong(CommitObject::sequence));
         Map<Long, Integer> changedFirst = new HashMap<>();
         int examined = 0;
@@ -122,7 +114,7 @@ final class FailureReport {
         int unknown = 0;
         for (; examined < Math.min(sample.size(), EXAMINED_MAX) && !search.isSpent(); examined++) {
             String path = sample.get(examined);
-            Result last = Objects.requireNonNullElse(records.result(path), Result.getDefaultInstance());
+            CallResult last = Objects.requireNonNullElse(records.result(path), CallResult.NONE);
             List<CommitObject> causes =
                     search.causes(path, last, dueSince.getOrDefault(path, 0L), group.kind == Kind.WAVE);
             if (causes == null) {

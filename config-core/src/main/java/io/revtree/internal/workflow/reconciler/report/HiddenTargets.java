@@ -5,10 +5,10 @@ import io.revtree.PrunedRevisionException;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
-import io.revtree.internal.workflow.reconciler.input.Read;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Result;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -34,7 +34,7 @@ final class HiddenTargets {
         this.visible = visible;
         this.timeline = timeline;
         if (!visible.isAll()) {
-            records.pending()
+            records.targets().all()
                     .filter(row -> !row.isDrifted() && !visible.has(row.path()))
                     .forEach(row -> (isDependent(row.path()) ? dependent : others).add(row));
         }
@@ -42,12 +42,12 @@ final class HiddenTargets {
 
     /** The reads of a target are unknown until its first call has ended. */
     private boolean isDependent(String path) {
-        Result last = records.result(path);
+        CallResult last = records.result(path);
         return last == null
                 || visible.hasPart(path)
-                || LedgerRecords.appliedReads(last).stream()
+                || last.appliedReads().stream()
                         .anyMatch(read ->
-                                visible.hasPart(new Read(read.getRead()).path().toString())
+                                visible.hasPart(read.read().path().toString())
                                         && !timeline.head().isSame(read));
     }
 
@@ -69,7 +69,7 @@ final class HiddenTargets {
                             .equals(step.after().commit().schema())) {
                 return others.stream();
             }
-            var paths = step.madeDue(records, reader -> true);
+            var paths = step.madeDue(records, ReaderIndex.Filter.ALL);
             return others.stream().filter(row -> paths.contains(row.path()));
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return others.stream();

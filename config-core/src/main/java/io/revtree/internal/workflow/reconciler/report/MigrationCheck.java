@@ -19,11 +19,12 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.walk.ForwardConversion;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
-import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Header;
+import io.revtree.internal.workflow.reconciler.stored.PauseState;
 import io.revtree.store.BlobId;
 import java.util.HashMap;
 import java.util.List;
@@ -83,7 +84,7 @@ public record MigrationCheck(
 
     /** Throws {@link ReconcilerException} unless the reconciler with some records allows the commit. */
     public void admit(String name, LedgerRecords records) {
-        TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
+        TargetPattern pattern = TargetPattern.parse(records.settings().pattern());
         if (losesTargets(pattern, records)) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
@@ -91,15 +92,14 @@ public record MigrationCheck(
                             + "; stop it, and delete its records with revtree reconcile --forget " + name
                             + inJava("forget(\"" + name + "\")"));
         }
-        if (records.header().getStaging().getRolloutsCount() > 0
-                || (records.hasPlan() && new RolloutReport(name, records, records.clock(0)).isUnderWay())) {
+        if (records.release04().hasOpen() || (records.hasWaves() && !records.release04().exist() && new RolloutReport(name, records, records.clock(0)).isUnderWay())) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the reconciler " + name
                             + " has an open roll-out, whose later waves would get other states than it has tried; wait for its end, which revtree rollout "
                             + name + " shows" + inJava("status(\"" + name + "\")"));
         }
-        if (records.header().getPause() == Header.Pause.NONE && changesInput(pattern, records)) {
+        if (records.pause().reason() == PauseState.Reason.NONE && changesInput(pattern, records)) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the migration changes the input of the reconciler " + name + "; run revtree pause " + name
@@ -114,7 +114,7 @@ public record MigrationCheck(
 
     private boolean losesTargets(TargetPattern pattern, LedgerRecords records) {
         Stream<String> targets = Stream.concat(
-                records.results().map(LedgerRecords::path), records.pending().map(TargetState::path));
+                records.results().all().map(CallResult::path), records.targets().all().map(TargetState::path));
         return (fits(pattern, before.tree()) && !fits(pattern, after.tree()))
                 || targets.anyMatch(path -> isPlace(path, before.tree()) && !isPlace(path, after.tree()));
     }
@@ -141,16 +141,16 @@ public record MigrationCheck(
         AtomicBoolean changes = new AtomicBoolean();
         CommitStep step = new CommitStep(before, after);
         pattern.differing(start, after.tree(), path -> {
-            if (!changes.get() && (!isPlace(path, before.tree()) || step.changes(path, null))) {
+            if (!changes.get() && (!isPlace(path, before.tree()) || step.changesNode(path))) {
                 changes.set(true);
             }
         });
         // The references of a target change only with the target.
         return changes.get()
-                || records.results().map(LedgerRecords::path).anyMatch(this::isRewritten)
-                || records.results()
-                        .flatMap(result -> result.getReadsList().stream())
-                        .map(read -> new Read(read.getRead()))
+                || records.results().all().map(CallResult::path).anyMatch(this::isRewritten)
+                || records.results().all()
+                        .flatMap(result -> result.input().reads().stream())
+                        .map(ReadResult::read)
                         .anyMatch(read -> !read.isOfReferences()
                                 && (step.changes(read)
                                         || isRewritten(read.path().toString())));

@@ -6,11 +6,12 @@ import io.revtree.internal.bridge.OwnTargets;
 import io.revtree.internal.bridge.OwnTargets.OwnTarget;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
-import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.internal.workflow.reconciler.state.CallState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.BlobId;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class OwnTargetIndex {
         noted = null; // the scan can fail
         openCalls.clear();
         entries.forEach(entry -> entry.since = Long.MAX_VALUE);
-        records.pending().filter(row -> !row.isDrifted()).forEach(row -> {
+        records.targets().all().filter(row -> !row.isDrifted()).forEach(row -> {
             Entry entry = entries.get(position(row.path()));
             entry.since = row.since();
             entry.isFailing = row.hasError();
@@ -161,14 +162,14 @@ public final class OwnTargetIndex {
             CommitObject commit = repository.commits().ancestor(head, at);
             Searched key = new Searched(
                     commit.id(),
-                    records.header().getPattern(),
+                    records.settings().pattern(),
                     openCalls.stream().filter(call -> call < at).count());
             if (!byCommit.containsKey(key) && foundInRequest < FOUND_MAX) {
                 BitSet own = new BitSet();
                 ReachedTargets.of(repository, commit)
                         .find(
                                 records,
-                                reader -> reader.getFrom() <= at && (reader.getUntil() == 0 || at < reader.getUntil()))
+                                ReaderIndex.Filter.at(at))
                         .forEach(path -> own.set(position(path)));
                 foundInRequest += own.cardinality();
                 byCommit.put(key, own);

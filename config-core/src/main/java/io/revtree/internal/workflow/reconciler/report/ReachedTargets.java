@@ -18,7 +18,7 @@ import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
 import io.revtree.internal.workflow.reconciler.input.PathTranslation;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Reader;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
 import io.revtree.store.BlobId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The search for the targets that one commit makes due, before or after it has landed. It reads the change and the index of readers, and
@@ -94,12 +93,12 @@ public final class ReachedTargets {
     }
 
     /** Returns the targets, for some entries in the index of readers. */
-    Set<String> find(LedgerRecords records, Predicate<Reader> counts) {
+    Set<String> find(LedgerRecords records, ReaderIndex.Filter counts) {
         WorkMemory.Tally memory = new WorkMemory.Tally();
         differing(records, path -> memory.add(HEAP_PER_TARGET_BYTES));
-        Predicate<Reader> announced = reader -> {
+        ReaderIndex.Filter announced = (from, until) -> {
             memory.add(HEAP_PER_TARGET_BYTES);
-            return counts.test(reader);
+            return counts.accepts(from, until);
         };
         Set<String> targets = step.madeDue(records, announced);
         NodeType types = step.after().tree().context().rootType();
@@ -117,7 +116,7 @@ public final class ReachedTargets {
     }
 
     private void differing(LedgerRecords records, Consumer<String> targets) {
-        TargetPattern.parse(records.header().getPattern())
+        TargetPattern.parse(records.settings().pattern())
                 .differing(step.before().tree(), step.after().tree(), targets);
     }
 
@@ -130,7 +129,7 @@ public final class ReachedTargets {
         VisibleTargets visible = nodes == NodeSet.ALL
                 ? VisibleTargets.ALL
                 : new VisibleTargets(step.after().tree().rootIn(nodes));
-        Set<String> targets = find(records, reader -> reader.getUntil() == 0);
+        Set<String> targets = find(records, ReaderIndex.Filter.CURRENT);
         targets.removeIf(path -> !visible.has(path));
         Set<String> added = new HashSet<>();
         Set<String> removed = new HashSet<>();

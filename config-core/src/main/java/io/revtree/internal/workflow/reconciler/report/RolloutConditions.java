@@ -5,14 +5,17 @@ import io.revtree.DeadlineException;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.tree.walk.Moves;
+import io.revtree.internal.workflow.reconciler.device.CallGate;
+import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
+import io.revtree.internal.workflow.reconciler.due.TargetListing;
 import io.revtree.internal.workflow.reconciler.due.WaveField;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.plan.Ring;
 import io.revtree.internal.workflow.reconciler.settings.CallWindow;
+import io.revtree.internal.workflow.reconciler.settings.WavePolicy;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.internal.workflow.reconciler.stored.WaveClock;
-import io.revtree.ledger.LedgerProtos.Policy;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
 import io.revtree.status.Deadline;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,16 +26,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The conditions that the waves of a reconciler set for moves and for commits with a deadline. Thread-safe.
+ * The conditions that the waves and the agents of a reconciler set for moves and for commits with a deadline. Thread-safe.
  *
  * @param name that of the reconciler
  */
 public record RolloutConditions(String name, LedgerRecords records) {
 
-    /** Refuses to move a held target, whose new path would have to share its wave. The records must be at the head. */
-    void admitMove(ConfigPath from, String vacated, WaveClock clock) {
-        if (records.targetsAt(vacated, "", true, Long.MAX_VALUE).stream()
-                .anyMatch(path -> records.isHeld(records.state(path), clock))) {
+    /** Refuses to move the target of an agent, or a held one, whose new path would have to share its wave. The records must be at the head. */
+    void admitMove(ConfigPath from, String vacated, CallGate gate) {
+        if (records.hasAgents() && TargetListing.hasAny(records, vacated)) {
+            throw new ReconcilerException(
+                    FaultKind.CONFLICT,
+                    from + " cannot be moved, because the agents of the reconciler " + name
+                            + " know their targets by path; add a node at the new path, point its agent there, and then remove the old node");
+        }
+        if (TargetListing.pending(records, vacated).stream().map(records::state).anyMatch(gate::isHeld)) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     from + " cannot be moved while the reconciler " + name
@@ -43,13 +51,13 @@ public record RolloutConditions(String name, LedgerRecords records) {
 
     /** Refuses a deadline that a change would miss even if its calls and checks took no time, and no other roll-out were in its way. */
     public void admitDeadline(CommitStep change, Duration within, Instant now) {
-        Policy policy = records.policy();
-        CallWindow window = CallWindow.parse(policy.getWindow());
-        Set<String> targets = change.madeDue(records, reader -> reader.getUntil() == 0);
-        int waves = policy.getSoak() == 0 ? 0 : waves(change, targets, policy);
+        WavePolicy policy = records.settings().waves();
+        CallWindow window = CallWindow.parse(policy.window());
+        Set<String> targets = change.madeDue(records, ReaderIndex.Filter.CURRENT);
+        int waves = policy.soakMicros() == 0 ? 0 : waves(change, targets, policy);
         Instant end = targets.isEmpty() ? now : window.nextOpen(now);
         for (int i = 0; i < waves; i++) {
-            end = window.nextOpen(end).plus(policy.getSoak(), ChronoUnit.MICROS);
+            end = window.nextOpen(end).plus(policy.soakMicros(), ChronoUnit.MICROS);
         }
         Duration needed = Duration.between(now, end);
         if (needed.compareTo(within) >= 0) {
@@ -57,17 +65,17 @@ public record RolloutConditions(String name, LedgerRecords records) {
                     FaultKind.INVALID,
                     "the reconciler " + name + " cannot confirm this commit within " + Deadline.text(within)
                             + ": it needs more than " + Deadline.text(needed)
-                            + " for its waves, with a soak of " + WaveClock.text(policy.getSoak())
-                            + (policy.getWindow().isEmpty() ? "" : " and the window '" + policy.getWindow() + "'")
+                            + " for its waves, with a soak of " + WavePolicy.text(policy.soakMicros())
+                            + (policy.window().isEmpty() ? "" : " and the window '" + policy.window() + "'")
                             + (needed.compareTo(Deadline.LONGEST) < 0
                                     ? "; give a longer deadline"
                                     : "; commit without a deadline, or when it needs less than 24h"));
         }
     }
 
-    private int waves(CommitStep change, Set<String> targets, Policy policy) {
+    private int waves(CommitStep change, Set<String> targets, WavePolicy policy) {
         WaveField field = new WaveField(
-                policy.getWaveBy(), TargetPattern.parse(records.header().getPattern()), change.after());
+                policy.waveBy(), TargetPattern.parse(records.settings().pattern()), change.after());
         Map<ConfigPath, ConfigPath> moves = targets.stream().anyMatch(change::removes)
                 ? Moves.between(
                         change.after().schema(),
@@ -75,14 +83,14 @@ public record RolloutConditions(String name, LedgerRecords records) {
                         change.after().own().tree())
                 : Map.of();
         List<String> paths = targets.stream()
-                .filter(path -> !records.state(path).hasError() && !records.isAbsent(records.state(path)))
+                .filter(path -> !records.state(path).hasError() && !TargetPresence.isAbsent(records, records.state(path)))
                 .map(path -> Moves.follow(moves, ConfigPath.parse(path)).toString())
                 .distinct()
                 .toList();
-        Stream<Ring> rings = (policy.getWaveBy().isEmpty()
+        Stream<Ring> rings = (policy.waveBy().isEmpty()
                         ? paths.stream()
                         : change.after().readingAhead(paths, records))
                 .map(path -> field.of(path, records));
-        return records.rules().sizes().forecast(0, rings).size();
+        return records.settings().waveRules().sizes().forecast(0, rings).size();
     }
 }

@@ -2,20 +2,23 @@ package io.revtree.internal.workflow.reconciler.report;
 
 import io.revtree.CommitId;
 import io.revtree.internal.commit.graph.CommitObject;
-import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.device.CallGate;
+import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
-import io.revtree.internal.workflow.reconciler.plan.RolloutRecord;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Stage;
 import io.revtree.internal.workflow.reconciler.plan.Change;
+import io.revtree.internal.workflow.reconciler.plan.ChangesCache;
 import io.revtree.internal.workflow.reconciler.plan.Failure;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.plan.Holds;
-import io.revtree.internal.workflow.reconciler.plan.ChangesCache;
+import io.revtree.internal.workflow.reconciler.plan.RolloutRecord;
 import io.revtree.internal.workflow.reconciler.plan.RolloutState;
-import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.internal.workflow.reconciler.stored.WaveClock;
+import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
+import io.revtree.internal.workflow.reconciler.plan.WaveStage;
+import io.revtree.internal.workflow.reconciler.settings.OptionList;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.WaveClock;
+import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.Rollout;
 import io.revtree.status.Rollouts;
 import java.time.Instant;
@@ -28,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The roll-outs of a reconciler with waves, in the words for operators. It reads all carriers once. Thread-safe. */
+/** The roll-outs of a reconciler with waves, in the words for operators. It reads all targets once. Thread-safe. */
 public final class RolloutReport {
 
     private static final int NAMED_MAX = 5;
@@ -37,51 +40,47 @@ public final class RolloutReport {
     private final String name;
     private final LedgerRecords records;
     private final WaveClock clock;
-    private final RolloutState rolloutState;
-    private final List<RolloutTarget> staged;
+    private final RolloutState state;
+    private final List<RolloutTarget> needingWave;
     private final Holds holds;
 
     public RolloutReport(String name, LedgerRecords records, WaveClock clock) {
         this.name = name;
         this.records = records;
         this.clock = clock;
-        this.rolloutState = records.rolloutState();
-        this.staged = rolloutState.staged();
-        this.holds = new Holds(staged, rolloutState.halts.values(), records.rules());
+        this.state = records.rollouts();
+        this.needingWave = state.needingWave();
+        this.holds = new Holds(state, records.settings().waveRules());
     }
 
     /** Returns whether waves have a check. For agents, the request after a soak is one. */
     static boolean hasCheck(LedgerRecords records) {
-        return records.policy().getHasCheck()
-                || (records.hasAgents() && records.policy().getSoak() > 0);
+        return records.settings().waves().hasCheck()
+                || (records.hasAgents() && records.settings().waves().soakMicros() > 0);
     }
 
-    /** Returns false if no roll-out is halted, without reading a carrier. */
+    /** Returns false if no roll-out is halted, without reading the pending changes. */
     public static boolean mayBeHalted(LedgerRecords records) {
-        return !records.rolloutState().halts.isEmpty()
-                || !records.header()
-                        .getStagingOrBuilder()
-                        .getPlan()
-                        .getProblem()
-                        .isEmpty()
-                || records.rolloutState().batches.values().stream()
-                        .flatMap(batch -> batch.waves().stream())
+        return !records.rollouts().halts().isEmpty()
+                || records.changeSearch().hasRingProblem()
+                || records.rollouts().rollouts().stream()
+                        .flatMap(rollout -> rollout.waves().stream())
                         .anyMatch(wave -> wave.failed() > 0);
     }
 
     /** Returns the status, given the caller's due targets. A caller who reads a part of the tree must not learn of other targets. */
     Rollouts status(List<TargetState> due, VisibleTargets visible) {
         List<TargetState> held = due.stream()
-                .filter(row -> records.isHeld(row, clock) && !records.isAbsent(row))
+                .filter(row -> new CallGate(records, clock).isHeld(row) && !TargetPresence.isAbsent(records, row))
                 .toList();
         List<Rollout> open = open();
         String halted = whyHalted(open);
         return new Rollouts(
-                StoredOptions.ofWaves(records.header()),
+                OptionList.ofWaves(records.settings()),
                 held.size(),
                 held.stream()
-                        .flatMap(row -> Stream.ofNullable(records.carrier(row.path())))
-                        .filter(carrier -> carrier.changes().stream().allMatch(change -> change.batch() == 0))
+                        .flatMap(row -> Stream.ofNullable(records.rollouts().target(row.path())))
+                        .filter(target -> target.changes().stream().allMatch(change -> change.rollout() == 0))
                         .count(),
                 held.stream()
                         .map(TargetState::sinceTime)
@@ -91,46 +90,46 @@ public final class RolloutReport {
                 halted == null || visible.isAll() ? halted : "a roll-out is halted; an admin sees why",
                 clock.windowOpens(),
                 visible.isAll() ? open : List.of(),
-                unproved()
-                        .filter(carrier -> visible.has(carrier.path()) && records.pending(carrier.path()) == null)
+                unpassed()
+                        .filter(target -> visible.has(target.path()) && records.pending(target.path()) == null)
                         .count(),
-                TimeUnit.MICROSECONDS.toSeconds(records.policy().getSoak()));
+                TimeUnit.MICROSECONDS.toSeconds(records.settings().waves().soakMicros()));
     }
 
-    /** Returns the called carriers at which a commit has not arrived even if they are applied: they wait for the check, or have failed. */
-    Stream<RolloutTarget> unproved() {
-        return staged.stream()
-                .filter(carrier -> hasCheck(records)
-                        ? carrier.isTouched()
-                        : carrier.isSuspect() && !carrier.hasFailed(Failure.Cause.INTERRUPTED));
+    /** Returns the called targets at which a commit has not arrived even if they are applied: they wait for the check, or have failed. */
+    Stream<RolloutTarget> unpassed() {
+        return needingWave.stream()
+                .filter(target -> hasCheck(records)
+                        ? target.isExposed()
+                        : target.isBlocker() && !target.hasFailed(Failure.Cause.INTERRUPTED));
     }
 
-    /** Returns the carriers that wait for a correction, a return or an admin. */
+    /** Returns the targets that wait for a correction, a return or an admin. */
     Stream<RolloutTarget> halted() {
-        return staged.stream()
-                .filter(carrier -> holds.isHalted(carrier) || !problem().isEmpty());
+        return needingWave.stream()
+                .filter(target -> holds.isHalted(target) || hasRingProblem());
     }
 
     /** Returns whether a roll-out is under way that does not only wait for absent targets. */
     boolean isUnderWay() {
-        return !rolloutState.halts.isEmpty()
-                || staged.stream()
-                        .anyMatch(carrier -> isAwaited(carrier)
-                                && absentPredecessor(carrier) == null
-                                && carrier.changes().stream().anyMatch(change -> change.batch() > 0));
+        return !state.halts().isEmpty()
+                || needingWave.stream()
+                        .anyMatch(target -> isAwaited(target)
+                                && absentPredecessor(target) == null
+                                && target.changes().stream().anyMatch(change -> change.rollout() > 0));
     }
 
-    private static boolean isAwaited(RolloutTarget carrier) {
-        return carrier.isMember() || carrier.stage() == Stage.ARRIVED || !(carrier.isAbsent() || carrier.isTolerated());
+    private static boolean isAwaited(RolloutTarget target) {
+        return target.isInWave() || target.stage() instanceof WaveStage.Returned || !(target.isAbsent() || target.isTolerated());
     }
 
-    private @Nullable RolloutTarget absentPredecessor(RolloutTarget carrier) {
-        RolloutTarget before = holds.predecessor(carrier);
+    private @Nullable RolloutTarget absentPredecessor(RolloutTarget target) {
+        RolloutTarget before = holds.predecessor(target);
         return before != null && before.isAbsent() ? before : null;
     }
 
-    private String problem() {
-        return records.header().getStagingOrBuilder().getPlan().getProblem();
+    private boolean hasRingProblem() {
+        return records.changeSearch().hasRingProblem();
     }
 
     /** Returns why an operator is needed, with the remedy; null if none is. */
@@ -139,8 +138,8 @@ public final class RolloutReport {
     }
 
     private @Nullable String whyHalted(List<Rollout> open) {
-        if (!problem().isEmpty()) {
-            return "no wave opens, because --wave-by cannot order the targets: " + problem()
+        if (hasRingProblem()) {
+            return "no wave opens, because --wave-by cannot order the targets: " + records.changeSearch().ringProblem()
                     + "; start the reconciler with another field";
         }
         Rollout newest = open.stream()
@@ -150,7 +149,7 @@ public final class RolloutReport {
         if (newest == null) {
             return null;
         }
-        String again = newest.causes().stream().map(records::state).allMatch(records::isAbsent)
+        String again = newest.causes().stream().map(records::state).allMatch(row -> TargetPresence.isAbsent(records, row))
                 ? "bring the device back"
                 : "try it again with revtree retry " + name + " --all";
         return "roll-out " + newest.number() + " (" + String.join(", ", newest.carries()) + ") is halted in wave "
@@ -161,13 +160,13 @@ public final class RolloutReport {
 
     /** Returns why a held target gets no call. */
     String whyHeld(TargetState row, boolean seesAll) {
-        RolloutTarget carrier = records.carrier(row.path());
-        if (carrier == null || holds.isHalted(carrier) || !problem().isEmpty()) {
-            Halt halt = carrier == null || !seesAll ? null : holds.halt(carrier);
+        RolloutTarget target = records.rollouts().target(row.path());
+        if (target == null || holds.isHalted(target) || hasRingProblem()) {
+            Halt halt = target == null || !seesAll ? null : holds.halt(target);
             return "waits for the end of a halt"
                     + (halt == null ? "" : " of " + String.join(", ", first(halt.places().stream())));
         }
-        RolloutTarget absent = absentPredecessor(carrier);
+        RolloutTarget absent = absentPredecessor(target);
         if (absent != null) {
             return "waits for " + (seesAll ? absent.path() + ", " : "")
                     + "an absent target with a lower value of --wave-by"
@@ -178,51 +177,49 @@ public final class RolloutReport {
 
     /** Returns the roll-outs that are halted, or have a target for which a wave will wait; the oldest first. */
     public List<Rollout> open() {
-        Map<Long, List<RolloutTarget>> byBatch = new HashMap<>();
-        var batches = new ChangesCache<>(
-                changes -> changes.stream().map(Change::batch).distinct().toList());
-        for (RolloutTarget carrier : staged) {
-            batches.apply(carrier.isMember() ? carrier.tried() : carrier.changes())
-                    .forEach(number -> byBatch.computeIfAbsent(number, first -> new ArrayList<>())
-                            .add(carrier));
+        Map<Long, List<RolloutTarget>> byRollout = new HashMap<>();
+        var numbers = new ChangesCache<>(
+                changes -> changes.stream().map(Change::rollout).distinct().toList());
+        for (RolloutTarget target : needingWave) {
+            numbers.apply(target.isInWave() ? target.tried() : target.changes())
+                    .forEach(number -> byRollout.computeIfAbsent(number, first -> new ArrayList<>())
+                            .add(target));
         }
         Map<Long, Halt> halts = new HashMap<>();
-        rolloutState
-                .halts
-                .values()
-                .forEach(halt -> halt.batches()
+        state.halts()
+                .forEach(halt -> halt.rollouts()
                         .forEach(
                                 number -> halts.merge(number, halt, (older, newer) -> newer.isStop() ? older : newer)));
-        return rolloutState.batches.values().stream()
-                .filter(batch -> halts.containsKey(batch.number())
-                        || byBatch.getOrDefault(batch.number(), List.of()).stream()
+        return state.rollouts().stream()
+                .filter(rollout -> halts.containsKey(rollout.number())
+                        || byRollout.getOrDefault(rollout.number(), List.of()).stream()
                                 .anyMatch(RolloutReport::isAwaited))
-                .map(batch -> status(batch, byBatch.getOrDefault(batch.number(), List.of()), halts.get(batch.number())))
+                .map(rollout -> status(rollout, byRollout.getOrDefault(rollout.number(), List.of()), halts.get(rollout.number())))
                 .toList();
     }
 
-    private Rollout status(RolloutRecord batch, List<RolloutTarget> carriers, @Nullable Halt halt) {
-        Predicate<Change> isOwn = change -> change.batch() == batch.number();
-        List<String> silent = carriers.stream()
-                .filter(carrier -> carrier.isSuspect()
-                        && carrier.isAbsent()
-                        && !carrier.isMember()
-                        && carrier.unresolved().stream().anyMatch(isOwn))
+    private Rollout status(RolloutRecord rollout, List<RolloutTarget> targets, @Nullable Halt halt) {
+        Predicate<Change> isOwn = change -> change.rollout() == rollout.number();
+        List<String> silent = targets.stream()
+                .filter(target -> target.isBlocker()
+                        && target.isAbsent()
+                        && !target.isInWave()
+                        && target.unresolved().stream().anyMatch(isOwn))
                 .map(RolloutTarget::path)
                 .toList();
         boolean isHalted = halt != null || !silent.isEmpty();
-        List<RolloutTarget> members = carriers.stream()
-                .filter(carrier -> carrier.isMember() && carrier.counts())
+        List<RolloutTarget> members = targets.stream()
+                .filter(target -> target.isInWave() && target.countsAsDevice())
                 .toList();
-        List<Rollout.Wave> waves = wavesSoFar(batch, members);
+        List<Rollout.Wave> waves = wavesSoFar(rollout, members);
         int present = isHalted || !members.isEmpty() ? Math.max(1, waves.size()) : waves.size() + 1;
-        List<RolloutTarget> waiting = carriers.stream()
-                .filter(carrier -> !carrier.isMember() && carrier.counts() && !(isHalted && carrier.isSuspect()))
+        List<RolloutTarget> waiting = targets.stream()
+                .filter(target -> !target.isInWave() && target.countsAsDevice() && !(isHalted && target.isBlocker()))
                 .toList();
-        long reached = batch.waves().stream().mapToLong(RolloutRecord.Tally::passed).sum()
-                + carriers.stream().filter(RolloutTarget::counts).count()
+        long reached = rollout.waves().stream().mapToLong(RolloutRecord.Tally::passed).sum()
+                + targets.stream().filter(RolloutTarget::countsAsDevice).count()
                 - waiting.size();
-        records.rules()
+        records.settings().waveRules()
                 .sizes()
                 .forecast(
                         reached,
@@ -239,17 +236,17 @@ public final class RolloutReport {
             case SOAKING -> clock.soakEnd();
             case HALTED -> null;
         };
-        Stream<Change> carried = halt != null && carriers.isEmpty()
+        Stream<Change> carried = halt != null && targets.isEmpty()
                 ? halt.changes().values().stream()
-                : carriers.stream()
-                        .map(carrier -> carrier.isMember() ? carrier.tried() : carrier.changes())
+                : targets.stream()
+                        .map(target -> target.isInWave() ? target.tried() : target.changes())
                         .distinct()
                         .flatMap(changes ->
-                                Change.own(changes.stream().filter(isOwn).toList()).stream());
+                                Change.primary(changes.stream().filter(isOwn).toList()).stream());
         return new Rollout(
-                batch.number(),
-                new CommitId(RecordIds.id(batch.start().commit())),
-                CommitObject.instant(batch.start().time()),
+                rollout.number(),
+                new CommitId(RecordIds.id(rollout.start().commit())),
+                CommitObject.instant(rollout.start().time()),
                 present,
                 phase,
                 until,
@@ -258,28 +255,28 @@ public final class RolloutReport {
                 (halt == null ? silent : halt.isStop() ? List.<String>of() : halt.targets())
                         .stream().limit(NAMED_MAX).toList(),
                 List.copyOf(waves),
-                waiting.stream().filter(carrier -> !isAwaited(carrier)).count(),
+                waiting.stream().filter(target -> !isAwaited(target)).count(),
                 first(carried.map(Change::subject)),
                 halt == null ? List.of() : first(halt.places().stream()),
-                (halt == null ? carriers : staged)
+                (halt == null ? targets : needingWave)
                         .stream()
-                                .filter(carrier -> holds.isHalted(carrier)
-                                        && (halt == null || halt.holds(carrier))
-                                        && !carrier.isSuspect())
+                                .filter(target -> holds.isHalted(target)
+                                        && (halt == null || halt.holds(target))
+                                        && !target.isBlocker())
                                 .count());
     }
 
-    private List<Rollout.Wave> wavesSoFar(RolloutRecord batch, List<RolloutTarget> members) {
+    private List<Rollout.Wave> wavesSoFar(RolloutRecord rollout, List<RolloutTarget> members) {
         List<Rollout.Wave> waves = new ArrayList<>();
-        batch.waves()
+        rollout.waves()
                 .forEach(wave -> waves.add(new Rollout.Wave(
                         wave.passed() + wave.failed(), wave.passed(), wave.failed(), value(wave.ring()))));
         if (!members.isEmpty()) {
             boolean hasVerdicts =
-                    !waves.isEmpty() && batch.waves().get(waves.size() - 1).wave() == rolloutState.lastWave;
+                    !waves.isEmpty() && rollout.waves().get(waves.size() - 1).wave() == state.lastWave();
             Rollout.Wave judged = hasVerdicts ? waves.remove(waves.size() - 1) : new Rollout.Wave(0, 0, 0, null);
             long applied = members.stream()
-                    .filter(member -> member.stage() == Stage.APPLIED || member.stage() == Stage.SUMMONED)
+                    .filter(member -> member.stage().isApplied())
                     .count();
             waves.add(new Rollout.Wave(
                     judged.targets() + members.size(),
@@ -294,7 +291,7 @@ public final class RolloutReport {
         if (!hasMembers || clock.soakEnd() == null) {
             return clock.windowOpens() == null ? Rollout.Phase.CALLING : Rollout.Phase.CLOSED;
         }
-        return clock.hasSoaked() && (records.policy().getHasCheck() || rolloutState.summoned > 0)
+        return clock.hasSoaked() && (records.settings().waves().hasCheck() || state.counters().openProbes() > 0)
                 ? Rollout.Phase.CHECKING
                 : Rollout.Phase.SOAKING;
     }

@@ -7,8 +7,8 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.ledger.LedgerProtos.Result;
 import io.revtree.store.BlobId;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,16 +41,16 @@ final class VisibleLayers {
      *
      * @param since the sequence at which the target became due
      */
-    synchronized boolean has(String path, @Nullable Result last, long since) {
+    synchronized boolean has(String path, @Nullable CallResult last, long since) {
 
         try {
             return has(path, timeline.head())
                     && (last == null
-                            || !last.getFailed()
+                            || !last.hasFailed()
                             || has(
                                     path,
                                     timeline.at(Math.min(
-                                            last.getGiven(),
+                                            last.givenCommit(),
                                             timeline.head().commit().sequence()))))
                     && (last == null || !last.hasApplied() || has(path, applied(last, since)));
         } catch (ConfigException e) {
@@ -59,9 +59,9 @@ final class VisibleLayers {
     }
 
     /** The state before a target became due stands for a pruned one. */
-    private @Nullable CommitState applied(Result last, long since) {
+    private @Nullable CommitState applied(CallResult last, long since) {
         CommitObject commit =
-                repository.commits().find(RecordIds.id(last.getApplied().getCommit()));
+                repository.commits().find(RecordIds.id(last.applied().commit()));
         return commit == null
                 ? timeline.at(Math.max(0, since - 1))
                 : timeline.head().ancestor(commit);

@@ -5,11 +5,12 @@ import io.revtree.ConfigPath;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
 import io.revtree.internal.workflow.reconciler.input.TargetKeys;
 import io.revtree.internal.workflow.reconciler.settings.DeclaredReads;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
-import io.revtree.ledger.LedgerProtos.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,31 +20,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reads that the next call of a new or edited target will make, so that a new reference carries no held change past its waves. Those of
- * agents and programs follow from the options. Those of a Java driver follow from an example, which is the target's last success or that of another target:
- * if a switch with the profile {@code office} has read {@code /profiles/office}, one with {@code lab} will read {@code /profiles/lab}.
- * Not thread-safe.
+ * The prediction of the reads that the next call of a new or edited target will make. Without it, a switch that is pointed at a profile would
+ * get that profile's halted change without a wave. Not thread-safe.
+ *
+ * <p>The reads of agents and programs follow from their options. Those of a Java driver follow from an <em>example</em>, which is the target's
+ * last success or that of another target: if a switch with {@code profile=office} has read {@code /profiles/office}, one with
+ * {@code profile=lab} will read {@code /profiles/lab}.
  */
-public final class ExpectedReads {
+final class ExpectedReads {
 
-    /** Most results among which an example is sought, if the first ones are failures. */
+    /** The limit on the results among which an example is sought, if the first ones are failures. */
     private static final int SEARCHED_MAX = 1_000;
 
     private final LedgerRecords records;
     private final CommitState head;
-    private @Nullable Result example;
+    private @Nullable CallResult example;
 
-    public ExpectedReads(LedgerRecords records, CommitState head) {
+    ExpectedReads(LedgerRecords records, CommitState head) {
         this.records = records;
         this.head = head;
     }
 
     /** Returns the call from which the reads of new targets follow; null if none has succeeded. */
-    public @Nullable Result example() {
+    @Nullable CallResult example() {
         if (example == null) {
-            example = records.results()
+            example = records.results().all()
                     .limit(SEARCHED_MAX)
-                    .filter(Result::hasApplied)
+                    .filter(CallResult::hasApplied)
                     .findFirst()
                     .orElse(null);
         }
@@ -51,26 +54,26 @@ public final class ExpectedReads {
     }
 
     /** Returns the reads of a target that the head has, given its last call. */
-    public Stream<Read> of(String path, @Nullable Result last) {
-        DeclaredReads options = DeclaredReads.of(records.header());
+    Stream<Read> of(String path, @Nullable CallResult last) {
+        DeclaredReads options = records.declaredReads();
         if (options != null) {
             NodeType root = head.tree().context().rootType();
             return Stream.concat(
                     options.paths().stream().map(read -> Read.content(read, -1).canonical(root, root)),
                     options.hasReferences() ? references(path) : Stream.empty());
         }
-        Result call = last != null && last.hasApplied() ? last : example();
+        CallResult call = last != null && last.hasApplied() ? last : example();
         if (call == null) {
-            records.header().getStagingBuilder().getPlanBuilder().setLacksExample(true);
+            records.changeSearch().setLacksExampleCall(true);
         }
-        if (call == null || LedgerRecords.appliedReads(call).isEmpty()) {
+        if (call == null || call.appliedReads().isEmpty()) {
             return Stream.empty();
         }
         Map<String, Set<String>> theirs =
-                keys(LedgerRecords.path(call), call.getApplied().getState());
+                keys(call.path(), call.applied().content());
         Map<String, Set<String>> ours = keys(path, head.content(path));
-        return LedgerRecords.appliedReads(call).stream()
-                .map(read -> new Read(read.getRead()))
+        return call.appliedReads().stream()
+                .map(ReadResult::read)
                 .flatMap(read -> read.isOfReferences()
                         ? references(path)
                         : translated(read.path(), theirs, ours).stream().map(read::at))
@@ -94,6 +97,7 @@ public final class ExpectedReads {
         return keys;
     }
 
+    /** Returns the paths that correspond to a read of the example: each key that was one of its values is replaced by the target's values there. */
     private List<ConfigPath> translated(
             ConfigPath read, Map<String, Set<String>> theirs, Map<String, Set<String>> ours) {
         if (read.isRoot()) {

@@ -9,10 +9,9 @@ import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
+import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.internal.workflow.reconciler.plan.Change;
-import io.revtree.ledger.LedgerProtos.ReadDigest;
-import io.revtree.ledger.LedgerProtos.Result;
-import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +20,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The changes from an earlier input of one target to its input at the head. An input is a {@link Result} with only digests. Not thread-safe. */
-public final class InputChanges {
+/** The comparison of one target's input at the head with its earlier inputs, which finds the changes and the commit of each. Not thread-safe. */
+final class InputChanges {
 
     private final String path;
-    private final Result wanted;
+    private final TargetInput wanted;
     private final Timeline timeline;
     private final CommitState head;
     private final ResealedAncestors ancestors;
@@ -33,7 +32,7 @@ public final class InputChanges {
     private final Map<ByteString, List<Change>> fieldsByDigest = new HashMap<>();
     private final Map<Long, Optional<List<Change>>> bySequence = new HashMap<>();
 
-    public InputChanges(String path, Result wanted, Timeline timeline, ResealedAncestors ancestors, ReadChanges reads) {
+    InputChanges(String path, TargetInput wanted, Timeline timeline, ResealedAncestors ancestors, ReadChanges reads) {
         this.reads = reads;
         this.path = path;
         this.wanted = wanted;
@@ -43,13 +42,15 @@ public final class InputChanges {
     }
 
     /** Returns the input that a target with some reads had in an ancestor of the head. */
-    public static Result.Builder inputAt(
-            CommitState state, String path, List<ReadDigest> reads, ResealedAncestors ancestors) {
-        Result.Builder input = Result.newBuilder().setDigest(ancestors.digest(state, path));
-        for (ReadDigest read : input.getDigest().isEmpty() ? List.<ReadDigest>of() : reads) {
-            input.addReads(read.toBuilder().setDigest(ancestors.digest(state, new Read(read.getRead()))));
-        }
-        return input;
+    static TargetInput inputAt(CommitState state, String path, List<ReadResult> reads, ResealedAncestors ancestors) {
+        ByteString digest = ancestors.digest(state, path);
+        return digest.isEmpty()
+                ? TargetInput.NONE
+                : new TargetInput(
+                        digest,
+                        reads.stream()
+                                .map(read -> new ReadResult(read.read(), ancestors.digest(state, read.read())))
+                                .toList());
     }
 
     /**
@@ -58,24 +59,24 @@ public final class InputChanges {
      * @param sequence that of a commit with this input; negative if none is known
      * @param content returns the node of that input; empty if it is unknown, so that all fields count as changed
      */
-    public List<Change> since(ResultOrBuilder earlier, long sequence, Supplier<ByteString> content) {
-        boolean existed = !earlier.getDigest().isEmpty();
+    List<Change> since(TargetInput earlier, long sequence, Supplier<ByteString> content) {
+        boolean existed = !earlier.digest().isEmpty();
         List<Change> changes = new ArrayList<>();
-        if (existed == wanted.getDigest().isEmpty()) {
+        if (existed == wanted.digest().isEmpty()) {
             changes.add(Change.ofTarget(existed ? Change.Kind.REMOVAL : Change.Kind.ADDITION, path));
         }
-        if (!wanted.getDigest().isEmpty() && !wanted.getDigest().equals(earlier.getDigest())) {
+        if (!wanted.digest().isEmpty() && !wanted.digest().equals(earlier.digest())) {
             changes.addAll(fieldsByDigest.computeIfAbsent(
-                    earlier.getDigest(),
+                    earlier.digest(),
                     first -> head.unlessUnreadable(
                             () -> fields(existed ? content.get() : ByteString.EMPTY),
-                            List.of(PlaceDiff.unknown(wanted.getDigest())))));
+                            List.of(PlaceDiff.unknown(wanted.digest())))));
         }
-        Map<String, ByteString> before = new HashMap<>();
-        earlier.getReadsList().forEach(read -> before.put(read.getRead(), read.getDigest()));
-        for (ReadDigest read : wanted.getReadsList()) {
-            if (!read.getDigest().equals(before.get(read.getRead()))) {
-                changes.addAll(reads.since(before.containsKey(read.getRead()) ? sequence : -1, read));
+        Map<Read, ByteString> before = new HashMap<>();
+        earlier.reads().forEach(read -> before.put(read.read(), read.digest()));
+        for (ReadResult read : wanted.reads()) {
+            if (!read.digest().equals(before.get(read.read()))) {
+                changes.addAll(reads.since(before.containsKey(read.read()) ? sequence : -1, read));
             }
         }
         return changes;
@@ -89,7 +90,7 @@ public final class InputChanges {
     }
 
     /** Returns whether the state of a commit has a change already; false if that state cannot be read, or a migration has converted it. */
-    public boolean isMadeAt(long sequence, Change change) {
+    boolean isMadeAt(long sequence, Change change) {
         Predicate<Change> isSame = switch (change.kind()) {
             case FIELD, READ -> other -> other.id() == change.id();
             case ELEMENTS -> other -> other.place().equals(change.place());
@@ -107,7 +108,7 @@ public final class InputChanges {
             return Optional.ofNullable(sequence < 0 ? null : timeline.at(sequence))
                     .filter(state -> state.era() == head.era())
                     .map(state -> since(
-                            inputAt(state, path, wanted.getReadsList(), ancestors),
+                            inputAt(state, path, wanted.reads(), ancestors),
                             sequence,
                             () -> ancestors.stateAt(state, path).content(path)));
         } catch (CorruptObjectException | PrunedRevisionException e) {
@@ -119,9 +120,9 @@ public final class InputChanges {
      * Returns the sequence of the commit that has made a change; 0 if it is unknown.
      *
      * @param since the first commit that the target lacks
-     * @param likely the first commit after the last comparison
+     * @param likely the first commit after the last comparison, which has made most new changes
      */
-    public long commitOf(Change change, long since, long likely) {
+    long commitOf(Change change, long since, long likely) {
         long lowest = likely > since && !isMadeAt(likely - 1, change) ? likely : since;
         return lowest == 0 || isMadeAt(lowest, change)
                 ? lowest

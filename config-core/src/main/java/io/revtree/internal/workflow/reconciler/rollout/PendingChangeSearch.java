@@ -1,7 +1,6 @@
 package io.revtree.internal.workflow.reconciler.rollout;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.revtree.ConfigPath;
 import io.revtree.CorruptObjectException;
 import io.revtree.InvalidPathException;
@@ -11,20 +10,22 @@ import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
 import io.revtree.internal.workflow.reconciler.due.Resealer;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.due.WaveField;
+import io.revtree.internal.workflow.reconciler.input.LedgerCursor;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
+import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
 import io.revtree.internal.workflow.reconciler.plan.Change;
+import io.revtree.internal.workflow.reconciler.plan.PendingChanges;
 import io.revtree.internal.workflow.reconciler.plan.Ring;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Load;
 import io.revtree.internal.workflow.reconciler.state.CallPermit;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
+import io.revtree.internal.workflow.reconciler.stored.InputPair;
+import io.revtree.internal.workflow.reconciler.stored.InputPair.Passed;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Applied;
-import io.revtree.ledger.LedgerProtos.Cursor;
-import io.revtree.ledger.LedgerProtos.Inputs;
-import io.revtree.ledger.LedgerProtos.ReadDigest;
-import io.revtree.ledger.LedgerProtos.Result;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,25 +33,24 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that targets carry, from their passed inputs and the head. The passed input is the applied one until a call is made; from then
- * on the carrier keeps its digests. A change that stays keeps its commit and its batch. Not thread-safe.
+ * The search for the {@link PendingChanges} of targets, which are the difference between two inputs. Not thread-safe.
+ *
+ * <p>The <em>wanted</em> input is that of the head. The <em>passed</em> input is that of the target's last successful call, as long as no call
+ * has brought it a pending change. Suppose a switch has passed with {@code mtu=1500}, and is then applied with {@code mtu=90} in a wave. Its
+ * last call now has 90, so from then on its {@link InputPair} remembers the 1500.
+ *
+ * <p>A change that stays pending keeps its commit and its roll-out.
  */
-public final class PendingChangeSearch {
+final class PendingChangeSearch {
 
-    /** The passed input of a device that may lack any value. */
-    static final Result UNKNOWN =
-            Result.newBuilder().setDigest(ByteString.copyFromUtf8("?")).build();
-
-    /** The digest of an applied state, after a failure has replaced the recorded one. */
+    /** The digest for an applied state whose own digest a later failure has replaced in the result. It equals no digest of the tree. */
     private static final ByteString REPLACED = ByteString.copyFromUtf8("~");
 
-    private static final Load NONE = new Load(List.of(), Ring.UNSET, "", 0, ByteString.EMPTY);
-
-    private record SharedLoad(Load load, Inputs inputs) {}
+    /** The answer for the last target that only a read has made due. */
+    private record LastReader(PendingChanges pending, InputPair inputs) {}
 
     private final LedgerRecords records;
     private final Timeline timeline;
@@ -59,12 +59,15 @@ public final class PendingChangeSearch {
     private final RollbackCheck rollbacks;
     private final ExpectedReads expected;
     private final ReadChanges readChanges;
-    private final long firstUnseen;
-    private @Nullable WaveField field;
-    private @Nullable SharedLoad reader;
-    private List<Change> recent = List.of();
 
-    public PendingChangeSearch(LedgerRecords records, Timeline timeline, ResealedAncestors ancestors, RollbackCheck rollbacks) {
+    /** The sequence of the first commit after the cursor; 0 if the head does not descend from that. */
+    private final long firstUnseen;
+
+    private @Nullable WaveField ringField;
+    private @Nullable LastReader lastReader;
+    private List<Change> lastChanges = List.of();
+
+    PendingChangeSearch(LedgerRecords records, Timeline timeline, ResealedAncestors ancestors, RollbackCheck rollbacks) {
         this.records = records;
         this.timeline = timeline;
         this.head = timeline.head();
@@ -72,189 +75,192 @@ public final class PendingChangeSearch {
         this.rollbacks = rollbacks;
         this.readChanges = new ReadChanges(timeline, ancestors);
         this.expected = new ExpectedReads(records, head);
-        Cursor cursor = records.header().getCursor();
-        this.firstUnseen = head.continues(cursor) ? cursor.getSequence() + 1 : 0;
-    }
-
-    ExpectedReads expected() {
-        return expected;
+        LedgerCursor cursor = records.position().cursor();
+        this.firstUnseen = head.continues(cursor) ? cursor.sequence() + 1 : 0;
     }
 
     /**
-     * Returns the load of a target.
+     * Returns the pending changes of a target.
      *
-     * @param unit see {@link Load#unit}
-     * @param expectsAnew whether its reads have to be expected again, although its node is the same
+     * @param old its state in the roll-outs so far; null for none
+     * @param move see {@link PendingChanges#move}
+     * @param predictsReadsAgain whether its reads have to be predicted again, although its node is the same
      */
-    Load of(TargetState row, @Nullable RolloutTarget old, String unit, boolean expectsAnew) {
-        Inputs stored = inputs(old);
-        boolean isTouched = old != null && old.isTouched();
-        if (!isTouched && (row.isApplied() || row.isDrifted() || row.isDisputed() || isRepeated(row))) {
-            unexpect(row.path(), stored);
-            return NONE;
+    PendingChanges of(TargetState row, @Nullable RolloutTarget old, String move, boolean predictsReadsAgain) {
+        InputPair stored = inputs(old);
+        boolean isExposed = old != null && old.isExposed();
+        if (!isExposed && (row.isApplied() || row.isDrifted() || row.isDisputed() || isRepetition(row))) {
+            setExpected(row.path(), stored, false);
+            return PendingChanges.NONE;
         }
-        Result last = records.result(row.path());
-        Result passed =
-                isTouched || stored.getPassed().equals(UNKNOWN) ? stored.getPassed() : applied(row.path(), last);
-        Inputs inputs = Inputs.newBuilder()
-                .setPassed(passed)
-                .setWanted(wanted(
-                        row.path(), passed, last, expectsAnew && !isTouched ? Inputs.getDefaultInstance() : stored))
-                .build();
-        if (old != null
-                && inputs.equals(stored)
-                && (row.isApplied()
-                        || row.isRunning()
-                        || (!row.isInvolved() && old.load().unit().isEmpty()))) {
-            return old.load();
+        CallResult last = records.result(row.path());
+        Passed passed = isExposed || stored.passed().equals(Passed.UNKNOWN) ? stored.passed() : applied(row.path(), last);
+        TargetInput lastWanted = predictsReadsAgain && !isExposed ? TargetInput.NONE : stored.wanted();
+        InputPair inputs = new InputPair(passed, wanted(row.path(), passed.input(), last, lastWanted));
+        if (old == null || old.pending().inputs().isEmpty()) {
+            return between(inputs, row, old, move, row.since());
         }
-        return load(
-                row,
-                old,
-                inputs,
-                unit,
-                old != null && stored.hasPassed() ? old.load().since() : row.since());
+        boolean mayHaveOtherMove = !row.isApplied()
+                && !row.isRunning()
+                && (row.isPartOfMove() || old.pending().isPartOfMove());
+        return inputs.equals(stored) && !mayHaveOtherMove
+                ? old.pending()
+                : between(inputs, row, old, move, old.pending().since());
     }
 
-    /** Returns the load of a target that was applied until this comparison. The readers of one changed node share all but their digests. */
-    Load first(TargetState row, ByteString digest, Result last) {
-        if (!digest.equals(last.getDigest()) || records.receipts().size() > 0) {
+    /**
+     * Returns the same for a target that was applied until this comparison. If an edited profile makes 10,000 switches due, all have the same
+     * changes, which are computed once.
+     */
+    PendingChanges ofNewlyDue(TargetState row, ByteString digest, CallResult last) {
+        if (!digest.equals(last.input().digest()) || !records.receipts().isEmpty()) {
             return of(records.state(row.path()), null, "", false);
         }
-        Result passed = applied(row.path(), last);
-        if (reader == null
-                || reader.load.since() != row.since()
-                || !reader.inputs.getPassed().getReadsList().equals(passed.getReadsList())
-                || reader.load.changes().get(0).isOfTarget()) {
-            Load load = of(records.state(row.path()), null, "", false);
-            reader = new SharedLoad(load, parse(load.inputs()));
+        Passed passed = applied(row.path(), last);
+        if (lastReader == null
+                || lastReader.pending.since() != row.since()
+                || !lastReader.inputs.passed().input().reads().equals(passed.input().reads())
+                || lastReader.pending.changes().get(0).isOfTarget()) {
+            PendingChanges pending = of(records.state(row.path()), null, "", false);
+            lastReader = new LastReader(pending, InputPair.decode(pending.inputs()));
         }
-        Inputs inputs = Inputs.newBuilder()
-                .setPassed(passed)
-                .setWanted(reader.inputs.getWanted().toBuilder().setDigest(digest))
-                .build();
-        return new Load(reader.load.changes(), ring(row.path()), "", row.since(), encode(inputs));
+        InputPair inputs = new InputPair(
+                passed, new TargetInput(digest, lastReader.inputs.wanted().reads()));
+        return new PendingChanges(lastReader.pending.changes(), ring(row.path()), "", row.since(), inputs.encode());
     }
 
-    /** Returns the load of a target whose passed input is not the applied one. */
-    Load since(long since, Result passed, TargetState row) {
-        RolloutTarget old = records.carrier(row.path());
-        return load(
+    /** Returns the changes of a target since a given passed input, which it had before the commit with a sequence. */
+    PendingChanges since(long sequence, Passed passed, TargetState row) {
+        RolloutTarget old = records.rollouts().target(row.path());
+        TargetInput wanted = wanted(
+                row.path(),
+                passed.input(),
+                records.result(row.path()),
+                inputs(old).wanted());
+        return between(
+                new InputPair(passed, wanted),
                 row,
                 old,
-                Inputs.newBuilder()
-                        .setPassed(passed)
-                        .setWanted(wanted(row.path(), passed, records.result(row.path()), inputs(old)))
-                        .build(),
-                old == null ? "" : old.load().unit(),
-                since);
+                old == null ? "" : old.pending().move(),
+                sequence);
     }
 
     /** Returns whether a target only needs the input of its last success again, and has the permit for that. */
-    boolean isRepeated(TargetState row) {
-        Result last = row.permit() == CallPermit.REPEATED ? records.result(row.path()) : null;
+    boolean isRepetition(TargetState row) {
+        CallResult last = row.permit() == CallPermit.REPEATED ? records.result(row.path()) : null;
         return last != null
-                && head.isSameFor(row.path(), last)
-                && LedgerRecords.appliedReads(last).stream().allMatch(head::isSame);
+                && head.isSameFor(row.path(), last.input())
+                && last.appliedReads().stream().allMatch(head::isSame);
     }
 
-    private static Result applied(String path, @Nullable Result last) {
+    // The two inputs
+
+    private static InputPair inputs(@Nullable RolloutTarget target) {
+        return target == null
+                ? InputPair.NONE
+                : InputPair.decode(target.pending().inputs());
+    }
+
+    /** Returns the input of a target's last successful call. */
+    private static Passed applied(String path, @Nullable CallResult last) {
         if (last == null || !last.hasApplied()) {
-            return last == null ? Result.getDefaultInstance() : UNKNOWN;
+            return last == null ? Passed.NONE : Passed.UNKNOWN;
         }
-        return Result.newBuilder()
-                .setDigest(last.getFailed() ? REPLACED : last.getDigest())
-                .setApplied(Applied.newBuilder().setCommit(mark(last)))
-                .addAllReads(LedgerRecords.appliedReads(last).stream()
-                        .filter(read -> isOutside(read.getRead(), path))
-                        .toList())
-                .build();
+        return new Passed(
+                new TargetInput(last.hasFailed() ? REPLACED : last.input().digest(), outside(last.appliedReads(), path)),
+                shortAppliedCommit(last));
     }
 
     /** Returns enough of the commit of an applied state to tell it from the next one. */
-    private static ByteString mark(Result last) {
-        return last.getApplied().getCommit().substring(0, last.hasApplied() ? Long.BYTES : 0);
+    private static ByteString shortAppliedCommit(CallResult last) {
+        return last.applied().commit().substring(0, last.hasApplied() ? Long.BYTES : 0);
     }
 
     /** Returns the input of a target before a commit, if the history still has it. */
-    Result before(long sequence, String path) {
+    Passed inputBefore(long sequence, String path) {
         if (sequence == 0) {
-            return Result.getDefaultInstance(); // the first call of a new reconciler
+            return Passed.NONE; // the first call of a new reconciler
         }
         CommitState state = timeline.at(sequence - 1);
-        List<ReadDigest> reads = Stream.ofNullable(records.result(path))
-                .flatMap(last -> (last.hasApplied() ? LedgerRecords.appliedReads(last) : last.getReadsList()).stream())
-                .filter(read -> isOutside(read.getRead(), path))
-                .toList();
-        return state == null
-                ? UNKNOWN
-                : InputChanges.inputAt(state, path, reads, ancestors).build();
+        CallResult last = Objects.requireNonNullElse(records.result(path), CallResult.NONE);
+        List<ReadResult> reads =
+                outside(last.hasApplied() ? last.appliedReads() : last.input().reads(), path);
+        return state == null ? Passed.UNKNOWN : new Passed(InputChanges.inputAt(state, path, reads, ancestors));
     }
 
-    /** The fields of a target stand for the reads within it. */
-    private static boolean isOutside(String read, String path) {
-        return !read.startsWith(path) || !new Read(read).path().startsWith(ConfigPath.parse(path));
+    /** Reads within a target are left out, since the changes of its fields cover them. */
+    private static List<ReadResult> outside(List<ReadResult> reads, String path) {
+        return reads.stream().filter(read -> isOutside(read.read(), path)).toList();
     }
 
-    private Result wanted(String path, Result passed, @Nullable Result last, Inputs stored) {
+    private static boolean isOutside(Read read, String path) {
+        return !read.text().startsWith(path) || !read.path().startsWith(ConfigPath.parse(path));
+    }
+
+    /** Returns the input at the head. Its reads are those of the known inputs with the same node; for a new node, they are predicted. */
+    private TargetInput wanted(String path, TargetInput passed, @Nullable CallResult last, TargetInput lastWanted) {
         ByteString digest = head.digest(path);
-        Result.Builder wanted = Result.newBuilder().setDigest(digest);
         if (digest.isEmpty() || head.isSameFor(digest, passed)) {
-            return wanted.addAllReads(digest.isEmpty() ? List.of() : passed.getReadsList())
-                    .build();
+            return digest.isEmpty() ? TargetInput.NONE : passed;
         }
-        Set<String> reads = new TreeSet<>();
-        for (Result known : List.of(passed, stored.getWanted(), Objects.requireNonNullElse(last, passed))) {
-            if (known.getDigest().equals(digest)) {
-                known.getReadsList().forEach(read -> reads.add(read.getRead()));
+        Set<Read> reads = new TreeSet<>(Comparator.comparing(Read::text));
+        for (TargetInput known : List.of(passed, lastWanted, CallResult.inputOf(last))) {
+            if (known.digest().equals(digest)) {
+                known.reads().forEach(read -> reads.add(read.read()));
             }
         }
-        if (!digest.equals(passed.getDigest())
-                && !digest.equals(stored.getWanted().getDigest())) {
-            reads.addAll(head.unlessUnreadable(
-                    () -> expected.of(path, last).map(Read::text).toList(), List.of()));
+        if (!digest.equals(passed.digest()) && !digest.equals(lastWanted.digest())) {
+            reads.addAll(head.unlessUnreadable(() -> expected.of(path, last).toList(), List.of()));
         }
-        for (String read : reads) {
-            if (isOutside(read, path)) {
-                wanted.addReads(ReadDigest.newBuilder().setRead(read).setDigest(head.digest(new Read(read))));
-            }
-        }
-        return wanted.build();
+        return new TargetInput(
+                digest,
+                reads.stream()
+                        .filter(read -> isOutside(read, path))
+                        .map(read -> new ReadResult(read, head.digest(read)))
+                        .toList());
     }
 
-    private Load load(TargetState row, @Nullable RolloutTarget old, Inputs inputs, String unit, long since) {
+    // Their difference
+
+    private PendingChanges between(
+            InputPair inputs, TargetState row, @Nullable RolloutTarget old, String move, long since) {
+        // 1. An edit of a node that the next call will read must make this target due too.
         String path = row.path();
-        boolean isTouched = old != null && old.isTouched();
-        unexpect(path, inputs(old));
-        if (isTouched
-                || !inputs.getWanted().getDigest().equals(inputs.getPassed().getDigest())) {
-            inputs.getWanted().getReadsList().forEach(read -> records.readers().expect(read.getRead(), path, true));
+        boolean isExposed = old != null && old.isExposed();
+        setExpected(path, inputs(old), false);
+        if (isExposed || !inputs.wanted().digest().equals(inputs.passed().input().digest())) {
+            setExpected(path, inputs, true);
         }
-        InputChanges found = new InputChanges(path, inputs.getWanted(), timeline, ancestors, readChanges);
+
+        // 2. Compare the inputs.
+        InputChanges difference = new InputChanges(path, inputs.wanted(), timeline, ancestors, readChanges);
         List<Change> changes =
-                found.since(inputs.getPassed(), since - 1, () -> passedContent(path, inputs.getPassed(), since));
-        if (!isTouched || !changes.isEmpty()) {
-            changes = asNextCall(row, changes, found);
+                difference.since(inputs.passed().input(), since - 1, () -> passedContent(path, inputs.passed(), since));
+        if (!isExposed || !changes.isEmpty()) {
+            changes = ofNextCall(row, changes, difference);
         }
+
+        // 3. Find the commit of each new change.
         Map<Long, Change> known = new HashMap<>();
-        Map<Long, Long> batches = new HashMap<>();
+        Map<Long, Long> rolloutsByCommit = new HashMap<>();
         for (Change change : old == null ? List.<Change>of() : old.changes()) {
             known.put(change.id(), change);
-            batches.putIfAbsent(change.commit(), change.batch());
+            rolloutsByCommit.putIfAbsent(change.commit(), change.rollout());
         }
-        List<Change> carried = changes.stream()
+        List<Change> attributed = changes.stream()
                 .map(change -> known.computeIfAbsent(change.id(), id -> {
                     if (change.kind() == Change.Kind.REPETITION) {
                         return change;
                     }
-                    long commit = found.commitOf(change, since, firstUnseen);
+                    long commit = difference.commitOf(change, since, firstUnseen);
                     // A read that becomes known late has been a part of its commit's roll-out all along.
-                    return change.madeBy(commit, author(commit), rollbacks.restores(commit, path, change, found))
-                            .inBatch(change.kind() == Change.Kind.READ ? batches.getOrDefault(commit, 0L) : 0);
+                    return change.madeBy(commit, author(commit), rollbacks.restores(commit, path, change, difference))
+                            .inRollout(change.kind() == Change.Kind.READ ? rolloutsByCommit.getOrDefault(commit, 0L) : 0);
                 }))
                 .toList();
-        recent = carried.equals(recent) ? recent : carried; // a fleet shares one list
-        return new Load(recent, row.isApplied() && old != null ? old.ring() : ring(path), unit, since, encode(inputs));
+        lastChanges = attributed.equals(lastChanges) ? lastChanges : attributed; // a fleet shares one list
+        return new PendingChanges(
+                lastChanges, row.isApplied() && old != null ? old.ring() : ring(path), move, since, inputs.encode());
     }
 
     private int author(long commit) {
@@ -262,17 +268,20 @@ public final class PendingChangeSearch {
         return state == null ? 0 : state.commit().author().hashCode();
     }
 
-    /** A device that comes to a path gets all fields, whatever the device before it had. */
-    private List<Change> asNextCall(TargetState row, List<Change> changes, InputChanges found) {
+    /**
+     * Returns the changes that the next call brings, given the difference of the inputs. A new or moved device gets all fields, whatever the
+     * last device at its path had, and a call without any difference is a repetition.
+     */
+    private List<Change> ofNextCall(TargetState row, List<Change> changes, InputChanges difference) {
         if (row.isRemoved() && !row.move().to().isEmpty()) {
             return List.of(Change.ofTarget(Change.Kind.DEPARTURE, row.path()));
         }
-        if (row.isApplied() || row.isRemoved() || (row.hasResult() && !row.isInvolved())) {
+        if (row.isApplied() || row.isRemoved() || (row.hasResult() && !row.isPartOfMove())) {
             return changes.isEmpty() && !row.isApplied()
                     ? List.of(Change.ofTarget(Change.Kind.REPETITION, row.path()))
                     : changes;
         }
-        return found.since(Result.getDefaultInstance(), -1, () -> ByteString.EMPTY).stream()
+        return difference.since(TargetInput.NONE, -1, () -> ByteString.EMPTY).stream()
                 .map(change -> change.isOfTarget() && !row.move().from().isEmpty()
                         ? Change.ofTarget(Change.Kind.ARRIVAL, row.path())
                         : change)
@@ -280,18 +289,16 @@ public final class PendingChangeSearch {
     }
 
     /**
-     * Returns the node of a passed input; empty if it is unknown. The records have one copy of a target, so the history has to tell if a call on
-     * trial has replaced that. It is also asked after a change of the schema, since a rekeying gives the copy other texts than the tree.
+     * Returns the node of a passed input; empty if it is unknown. That is the ledger's copy of the applied state, unless a later call has
+     * replaced the copy, or a rekeying may have sealed it otherwise than the tree. Then the node comes from the history.
      */
-    private ByteString passedContent(String path, Result passed, long since) {
-        Result last = records.result(path);
-        ByteString copy = last != null
-                        && passed.hasApplied()
-                        && mark(last).equals(passed.getApplied().getCommit())
-                ? last.getApplied().getState()
+    private ByteString passedContent(String path, Passed passed, long since) {
+        CallResult last = records.result(path);
+        ByteString copy = last != null && shortAppliedCommit(last).equals(passed.appliedCommit())
+                ? last.applied().content()
                 : ByteString.EMPTY;
         try {
-            CommitState state = since == 0 || passed.equals(UNKNOWN) ? null : timeline.at(since - 1);
+            CommitState state = since == 0 || passed.equals(Passed.UNKNOWN) ? null : timeline.at(since - 1);
             return state != null
                             && (copy.isEmpty() || ancestors.mayBeResealed(state))
                             && state.era() == head.era()
@@ -303,95 +310,71 @@ public final class PendingChangeSearch {
         }
     }
 
+    /** Returns the same changes with translated inputs, after a change of the schema. A rekeying changes digests, and must end no halt. */
+    PendingChanges resealed(RolloutTarget target, Resealer resealer, LedgerCursor earlier) {
+        String path = target.path();
+        InputPair old = inputs(target);
+        TargetInput wanted = resealer.translated(path, old.wanted(), firstUnseen - 1, earlier.era());
+        Passed passed = old.passed().equals(Passed.UNKNOWN)
+                ? Passed.UNKNOWN
+                : new Passed(
+                        resealer.translated(path, old.passed().input(), firstUnseen - 1, earlier.era()),
+                        old.passed().appliedCommit());
+        // The rekeying has not met a passed value that the tree no longer has. It gets the digest that a revert would give it.
+        long since = target.pending().since();
+        CommitState before = target.isExposed() && since > 0 ? timeline.at(since - 1) : null;
+        if (before != null
+                && before.era() == head.era()
+                && before.isSameFor(path, old.passed().input())) {
+            passed = new Passed(
+                    InputChanges.inputAt(before, path, old.passed().input().reads(), ancestors));
+        }
+        return target.pending().withInputs(new InputPair(passed, wanted).encode());
+    }
+
+    // Reads
+
+    @Nullable
+    CallResult exampleCall() {
+        return expected.example();
+    }
+
     /** Returns the ids of the changes that the reads of a target's last call may have brought. */
     Set<Long> readByLastCall(String path) {
-        return Stream.ofNullable(records.result(path))
-                .flatMap(last -> last.getReadsList().stream())
+        return CallResult.inputOf(records.result(path)).reads().stream()
                 .map(read -> readChanges.of(read).id())
                 .collect(Collectors.toSet());
     }
 
-    /** Takes the reads that no call has made out of the index. Only an edited node has them, and its changes come before those of reads. */
-    void unexpect(RolloutTarget carrier) {
-        if (carrier.changes().isEmpty() || carrier.changes().get(0).kind() != Change.Kind.READ) {
-            unexpect(carrier.path(), inputs(carrier));
+    /** Takes the predicted reads of a target that has passed out of the index. Only an edited node has any, and its first change is not a read. */
+    void forgetExpectedReads(RolloutTarget target) {
+        if (target.changes().isEmpty() || target.changes().get(0).kind() != Change.Kind.READ) {
+            setExpected(target.path(), inputs(target), false);
         }
     }
 
-    private void unexpect(String path, Inputs inputs) {
-        inputs.getWanted().getReadsList().forEach(read -> records.readers().expect(read.getRead(), path, false));
+    private void setExpected(String path, InputPair inputs, boolean isExpected) {
+        inputs.wanted().reads().forEach(read -> records.readers().expect(read.read(), path, isExpected));
     }
 
-    /** Returns a load across a change of the schema. A rekeying gives other digests to the same inputs, and must end no halt. */
-    Load resealed(RolloutTarget carrier, Resealer resealer, Cursor earlier) {
-        Inputs.Builder inputs = inputs(carrier).toBuilder();
-        Load old = carrier.load();
-        resealer.translateDigests(carrier.path(), inputs.getWantedBuilder(), firstUnseen - 1, earlier.getEra());
-        if (!inputs.getPassed().equals(UNKNOWN)) {
-            resealer.translateDigests(carrier.path(), inputs.getPassedBuilder(), firstUnseen - 1, earlier.getEra());
-        }
-        // The tree has left the passed input, so the rekeying has not met it. A revert would reseal it.
-        Result passed = inputs(carrier).getPassed();
-        CommitState state = carrier.isTouched() && old.since() > 0 ? timeline.at(old.since() - 1) : null;
-        if (state != null && state.era() == head.era() && state.isSameFor(carrier.path(), passed)) {
-            inputs.setPassed(InputChanges.inputAt(state, carrier.path(), passed.getReadsList(), ancestors));
-        }
-        return new Load(old.changes(), old.ring(), old.unit(), old.since(), encode(inputs.build()));
-    }
+    // Rings
 
     Ring ring(String path) {
-        return field().of(path, records);
+        checkRingField();
+        return Objects.requireNonNull(ringField).of(path, records);
     }
 
-    /** A field that the schema has lost stops the waves. An exception would stop rollbacks too. */
-    WaveField field() {
-        if (field == null) {
-            TargetPattern pattern = TargetPattern.parse(records.header().getPattern());
-            var plan = records.header().getStagingBuilder().getPlanBuilder().clearProblem();
+    /** Notes it if the schema has lost the field of {@code --wave-by}. That stops only the waves, whereas an exception would stop rollbacks too. */
+    void checkRingField() {
+        if (ringField == null) {
+            TargetPattern pattern = TargetPattern.parse(records.settings().pattern());
             try {
-                field = new WaveField(records.policy().getWaveBy(), pattern, head);
+                ringField = new WaveField(records.settings().waves().waveBy(), pattern, head);
+                records.changeSearch().setRingProblem("");
             } catch (InvalidPathException e) {
-                plan.setProblem(String.valueOf(e.getMessage()));
-                field = new WaveField("", pattern, head);
+                ringField = new WaveField("", pattern, head);
+                records.changeSearch().setRingProblem(String.valueOf(e.getMessage()));
             }
-        }
-        return field;
-    }
-
-    private static Inputs inputs(@Nullable RolloutTarget carrier) {
-        return carrier == null
-                ? Inputs.getDefaultInstance()
-                : parse(carrier.load().inputs());
-    }
-
-    /** Omits the equal parts, since a row of up to 192 bytes needs no object of its own. */
-    private static ByteString encode(Inputs inputs) {
-        Result wanted = inputs.getWanted();
-        boolean hasSameDigest = wanted.getDigest().equals(inputs.getPassed().getDigest());
-        boolean hasSameReads = wanted.getReadsList().equals(inputs.getPassed().getReadsList());
-        return inputs.toBuilder()
-                .setHasSameDigest(hasSameDigest)
-                .setHasSameReads(hasSameReads)
-                .setWanted(Result.newBuilder()
-                        .setDigest(hasSameDigest ? ByteString.EMPTY : wanted.getDigest())
-                        .addAllReads(hasSameReads ? List.of() : wanted.getReadsList()))
-                .build()
-                .toByteString();
-    }
-
-    private static Inputs parse(ByteString inputs) {
-        try {
-            Inputs stored = Inputs.parseFrom(inputs);
-            Result.Builder wanted = Result.newBuilder()
-                    .setDigest((stored.getHasSameDigest() ? stored.getPassed() : stored.getWanted()).getDigest())
-                    .addAllReads((stored.getHasSameReads() ? stored.getPassed() : stored.getWanted()).getReadsList());
-            return stored.toBuilder()
-                    .clearHasSameDigest()
-                    .clearHasSameReads()
-                    .setWanted(wanted)
-                    .build();
-        } catch (InvalidProtocolBufferException e) {
-            throw new CorruptObjectException("the inputs of a carrier are malformed: " + e.getMessage());
         }
     }
 }

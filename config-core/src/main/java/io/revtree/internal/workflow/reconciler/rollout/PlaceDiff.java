@@ -8,6 +8,7 @@ import io.revtree.internal.proto.schema.ChildField;
 import io.revtree.internal.proto.schema.NodeType;
 import io.revtree.internal.workflow.reconciler.input.TargetKeys;
 import io.revtree.internal.workflow.reconciler.plan.Change;
+import io.revtree.internal.workflow.reconciler.plan.StableHash;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,12 +23,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The differences between two versions of a target, by place: the path of a field without keys and positions. For one use by one thread. */
-public final class PlaceDiff {
+final class PlaceDiff {
 
-    /** Most values of one place that are changes of their own. Its change of the kind {@code ELEMENTS} covers all. */
+    /** The limit on the values of one place that are changes of their own. Its change of the kind {@code ELEMENTS} covers all values. */
     private static final int VALUES_MAX = 32;
 
-    /** Most places of one target. Only free JSON and recursive types come near it. */
+    /** The limit on the places of one target. Only free JSON and recursive types come near it. */
     private static final int PLACES_MAX = 500;
 
     private static final int PLACE_CHARS_MAX = 300;
@@ -40,7 +41,7 @@ public final class PlaceDiff {
     private final Map<String, Long> elements = new HashMap<>();
 
     /** Compares two deep reads of a node. The first is null for a node that did not exist. */
-    public PlaceDiff(NodeType type, @Nullable Message from, Message to) {
+    PlaceDiff(NodeType type, @Nullable Message from, Message to) {
         compareFields(type, "", "", from == null ? to.getDefaultInstanceForType() : from, to);
     }
 
@@ -49,7 +50,7 @@ public final class PlaceDiff {
         return Change.of(Change.Kind.FIELD, OTHER_PLACES, OTHER_PLACES, text(digest));
     }
 
-    public List<Change> changes() {
+    List<Change> changes() {
         List<Change> changes = new ArrayList<>();
         values.forEach((place, texts) -> {
             texts.stream()
@@ -167,7 +168,7 @@ public final class PlaceDiff {
     private void noteElement(String place, String edit) {
         String kept = bounded(place);
         values.computeIfAbsent(kept, first -> new LinkedHashSet<>());
-        elements.put(kept, Change.hash(elements.getOrDefault(kept, 0L), edit));
+        elements.put(kept, StableHash.of(elements.getOrDefault(kept, 0L), edit));
     }
 
     private String bounded(String place) {

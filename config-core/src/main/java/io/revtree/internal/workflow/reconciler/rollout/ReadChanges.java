@@ -7,8 +7,8 @@ import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
 import io.revtree.internal.workflow.reconciler.plan.Change;
-import io.revtree.ledger.LedgerProtos.ReadDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -16,53 +16,53 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The changes of the nodes that targets read. A fleet shares few of them, so each is computed once. Not thread-safe. */
-public final class ReadChanges {
+final class ReadChanges {
 
-    /** Most fields of one node that are changes of their own. Each of its readers stores them. */
+    /** The limit on the fields of one node that are changes of their own, since each of its readers stores them. */
     private static final int FIELDS_MAX = 16;
 
     private static final int KEPT_MAX = 10_000;
 
-    private record Since(ReadDigest read, long sequence) {}
+    private record Since(ReadResult read, long sequence) {}
 
     private final Timeline timeline;
     private final CommitState head;
     private final ResealedAncestors ancestors;
     private final Map<Since, List<Change>> known = new HashMap<>();
 
-    public ReadChanges(Timeline timeline, ResealedAncestors ancestors) {
+    ReadChanges(Timeline timeline, ResealedAncestors ancestors) {
         this.timeline = timeline;
         this.head = timeline.head();
         this.ancestors = ancestors;
     }
 
     /** Returns the change whose value is the whole result of a read. */
-    public Change of(ReadDigest read) {
-        ConfigPath node = new Read(read.getRead()).path();
+    Change of(ReadResult read) {
+        ConfigPath node = read.read().path();
         return Change.of(
                 Change.Kind.READ,
                 (head.isContainer(node.above()) ? node.above() : node).toString(),
                 node.toString(),
-                read.getRead() + read.getDigest().toString(StandardCharsets.ISO_8859_1));
+                read.read().text() + read.digest().toString(StandardCharsets.ISO_8859_1));
     }
 
     /**
-     * Returns that change, and one for each own field of the node that differs from an earlier commit. Without these, an edit of its note
-     * would pass for the correction of the value that has cut a canary off.
+     * Returns that change, and one for each own field of the node that differs from an earlier commit. Suppose a profile's {@code mtu=90} has cut
+     * a canary off, and somebody edits the profile's note. The whole profile is then another value, and only the change for the MTU keeps the halt.
      *
      * @param sequence negative for a read that is new to the target
      */
-    List<Change> since(long sequence, ReadDigest read) {
+    List<Change> since(long sequence, ReadResult read) {
         if (known.size() >= KEPT_MAX) {
             known.clear();
         }
         return known.computeIfAbsent(new Since(read, sequence), first -> {
             Change whole = of(read);
-            Stream<Change> fields = fields(sequence, new Read(read.getRead())).stream()
+            Stream<Change> fields = fields(sequence, read.read()).stream()
                     .filter(field -> field.kind() == Change.Kind.FIELD)
                     .limit(FIELDS_MAX)
                     .map(field ->
-                            Change.of(Change.Kind.READ, whole.place(), whole.subject(), read.getRead() + field.id()));
+                            Change.of(Change.Kind.READ, whole.place(), whole.subject(), read.read().text() + field.id()));
             return Stream.concat(Stream.of(whole), fields).toList();
         });
     }

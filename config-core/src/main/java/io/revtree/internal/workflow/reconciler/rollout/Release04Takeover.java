@@ -1,118 +1,85 @@
 package io.revtree.internal.workflow.reconciler.rollout;
 
-import io.revtree.internal.workflow.reconciler.input.TargetKeys;
-import io.revtree.internal.workflow.reconciler.plan.Change;
+import io.revtree.internal.workflow.reconciler.due.Alarms;
+import io.revtree.internal.workflow.reconciler.plan.AdoptedRollout;
 import io.revtree.internal.workflow.reconciler.plan.Failure;
-import io.revtree.internal.workflow.reconciler.plan.Planner;
-import io.revtree.internal.workflow.reconciler.plan.RolloutRecord;
+import io.revtree.internal.workflow.reconciler.plan.Halt;
+import io.revtree.internal.workflow.reconciler.plan.RolloutEvent;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.Member;
-import io.revtree.ledger.LedgerProtos.OpenRollout;
-import io.revtree.ledger.LedgerProtos.Staging;
-import java.util.HexFormat;
+import io.revtree.internal.workflow.reconciler.stored.Release04Rollouts;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The takeover of the roll-outs that release 0.4 has left open. They begin anew with a first wave, and their halts stay halts. */
-record Release04Takeover(LedgerRecords records, RolloutSync carriers, PendingChangeSearch loads) {
+record Release04Takeover(LedgerRecords records, RolloutSync sync) {
 
-    private static final int NUMBER_CHARS = 16;
-
-    void takeOver() {
-        Staging staging = records.header().getStaging();
-        Map<Long, List<Member>> members = records.earlierMembers()
-                .collect(Collectors.groupingBy(
-                        member -> HexFormat.fromHexDigitsToLong(member.getKey(), 0, NUMBER_CHARS)));
-        List<String> exempt = records.pending()
+    void run() {
+        List<Release04Rollouts.Open> open = records.release04().open();
+        List<String> freed = records.targets()
+                .all()
                 .map(TargetState::path)
                 .filter(records.targets()::isExempt)
                 .toList();
-        records.beginPlan();
-        staging.getRolloutsList()
-                .forEach(rollout -> members.getOrDefault(rollout.getNumber(), List.of())
-                        .forEach(member -> noteTrial(rollout, member)));
-        carriers.describeAll(false);
-        records.rolloutState().lastBatch = 0;
-        staging.getRolloutsList()
-                .forEach(rollout -> takeOver(rollout, members.getOrDefault(rollout.getNumber(), List.of())));
-        records.rolloutState().lastBatch = Math.max(records.rolloutState().lastBatch, staging.getCount());
-        exempt.forEach(carriers.planner()::free);
-        records.header()
-                .clearRaised()
-                .addAllRaised(Stream.concat(
-                                Stream.of(records.header().getPause().name()),
-                                records.rolloutState().halts.keySet().stream().map(number -> "halt " + number))
-                        .toList());
+        records.discardPendingChanges();
+        open.forEach(rollout -> rollout.targets().forEach(target -> noteCall(rollout, target)));
+        sync.searchAll(false);
+        AdoptedRollout.addAll(
+                open.stream().map(this::adopted).toList(),
+                records.release04().lastNumber(),
+                records.rollouts(),
+                records.settings().waveRules());
+        freed.forEach(path -> sync.planner().handle(path, RolloutEvent.OfAdmin.FREED));
+        Alarms.markRaised(records);
     }
 
-    /** A called member of the present wave has not passed its changes, even if it is applied. */
-    private void noteTrial(OpenRollout rollout, Member member) {
-        String path = path(member);
-        if (member.getWave() == rollout.getWave()
-                && (isCause(rollout, member) || !records.targets().isUncalledIn(rollout.getNumber(), path))) {
-            if (records.carrier(path) == null) {
-                carriers.planner()
-                        .wants(
-                                path,
-                                loads.since(
-                                        member.getSince(), loads.before(member.getSince(), path), records.state(path)),
-                                false);
-            }
-            Failure.Cause cause = member.getFailed() ? cause(rollout, path) : Failure.Cause.INTERRUPTED;
-            carriers.planner()
-                    .hadFailed(
-                            path,
-                            cause,
-                            member.getFailed() && !isCause(rollout, member)
-                                    ? Failure.Weight.ACCEPTED
-                                    : Failure.Weight.SUSPECT,
-                            isOf(rollout));
+    /** A target that was called in the present wave has not passed its changes, even if it is applied. */
+    private void noteCall(Release04Rollouts.Open rollout, Release04Rollouts.Target target) {
+        String path = target.path();
+        boolean hasHalted = hasHalted(rollout, target);
+        if (!target.isInPresentWave() || (!hasHalted && records.targets().isUncalledIn(rollout.number(), path))) {
+            return;
         }
+        if (records.rollouts().target(path) == null) {
+            sync.unpassSince(path, target.since());
+        }
+        sync.planner()
+                .handle(
+                        path,
+                        new RolloutEvent.FailedEarlier(
+                                target.hasFailed() ? cause(rollout, path) : Failure.Cause.INTERRUPTED,
+                                target.hasFailed() && !hasHalted
+                                        ? Failure.Handling.ACCEPTED
+                                        : Failure.Handling.BLOCKING,
+                                change -> change.commit() <= rollout.lastCommit()));
     }
 
-    private void takeOver(OpenRollout rollout, List<Member> members) {
-        Planner planner = records.planner(new RolloutRecord.Start(rollout.getCommit(), rollout.getBegan()), passed -> {});
-        List<String> paths = members.stream().map(Release04Takeover::path).toList();
-        planner.beginBatches(rollout.getNumber(), paths, isOf(rollout));
-        List<String> causes = members.stream()
-                .filter(member -> isCause(rollout, member))
-                .map(Release04Takeover::path)
+    private AdoptedRollout adopted(Release04Rollouts.Open rollout) {
+        List<String> failed = rollout.targets().stream()
+                .filter(target -> hasHalted(rollout, target))
+                .map(Release04Rollouts.Target::path)
                 .toList();
-        if (!causes.isEmpty()) {
-            planner.hadHalted(causes, cause(rollout, causes.get(0)), rollout.getHalt(), rollout.getCheckError());
+        return new AdoptedRollout(
+                rollout.number(),
+                rollout.start(),
+                rollout.lastCommit(),
+                rollout.targets().stream().map(Release04Rollouts.Target::path).toList(),
+                failed,
+                failed.isEmpty()
+                        ? Halt.Cause.STOPPED
+                        : Halt.Cause.valueOf(cause(rollout, failed.get(0)).name()),
+                rollout.halt(),
+                rollout.checkError(),
+                rollout.stop().isEmpty() ? null : rollout.stop().split(": ", 2)[0]);
+    }
+
+    private static boolean hasHalted(Release04Rollouts.Open rollout, Release04Rollouts.Target target) {
+        return !rollout.halt().isEmpty() && target.hasFailed() && target.isInPresentWave();
+    }
+
+    private Failure.Cause cause(Release04Rollouts.Open rollout, String path) {
+        if (!rollout.checkError().isEmpty()) {
+            return Failure.Cause.CHECK_FAILED;
         }
-        if (!rollout.getStop().isEmpty()) {
-            paths.stream()
-                    .flatMap(path -> Stream.ofNullable(records.carrier(path)))
-                    .flatMap(carrier -> carrier.changes().stream())
-                    .map(Change::batch)
-                    .filter(batch -> batch > 0)
-                    .distinct()
-                    .toList()
-                    .forEach(batch -> planner.stop(batch, rollout.getStop().split(": ", 2)[0]));
-        }
-    }
-
-    private static Predicate<Change> isOf(OpenRollout rollout) {
-        return change -> change.commit() <= rollout.getSequence();
-    }
-
-    private static boolean isCause(OpenRollout rollout, Member member) {
-        return !rollout.getHalt().isEmpty() && member.getFailed() && member.getWave() == rollout.getWave();
-    }
-
-    private Failure.Cause cause(OpenRollout rollout, String path) {
-        if (!rollout.getCheckError().isEmpty()) {
-            return Failure.Cause.CHECK;
-        }
-        return records.state(path).waits() ? Failure.Cause.REFUSED : Failure.Cause.LATE;
-    }
-
-    private static String path(Member member) {
-        return TargetKeys.path(member.getKey().substring(NUMBER_CHARS), member.getPath());
+        return records.state(path).waits() ? Failure.Cause.REFUSED : Failure.Cause.TIMED_OUT;
     }
 }

@@ -9,22 +9,28 @@ import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.input.Read;
-import io.revtree.internal.workflow.reconciler.input.TargetKeys;
+import io.revtree.internal.workflow.reconciler.input.ReadResult;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
-import io.revtree.ledger.LedgerProtos.ReadDigest;
-import io.revtree.ledger.LedgerProtos.Receipt;
-import java.util.HexFormat;
+import io.revtree.internal.workflow.reconciler.stored.PassReceipts;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Set;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The tests by which a deadline's rollback is told from a change that no device has tried. Not thread-safe. */
+/**
+ * The test of whether a deadline's rollback only restores values that a target had passed, so that it needs no wave. Not thread-safe.
+ *
+ * <p>Suppose commit 5 sets {@code mtu=9000} with a deadline, and a switch passes it. Its {@linkplain PassReceipts receipt} says that it had
+ * passed commit 4 until then, so the rollback to that MTU is free. But if commit 4 had set a halted {@code mtu=90}, the receipt names commit 3,
+ * and the restored 90 meets a canary like any change.
+ */
 public final class RollbackCheck {
 
     private final LedgerRecords records;
@@ -40,30 +46,26 @@ public final class RollbackCheck {
         this.deadlines = deadlines;
     }
 
-    /** Notes which state a target had passed before the commits that it has passed now, if these can be rolled back. */
-    void notePass(RolloutTarget carrier) {
-        long since = carrier.load().since();
+    /** Stores the receipts for a target that passes some changes, as far as their commits can be rolled back. */
+    void notePass(RolloutTarget target, List<Change> passed) {
+        long since = target.pending().since();
         long last = 0;
-        for (Change change : carrier.tried()) {
+        for (Change change : passed) {
             last = Math.max(last, change.commit());
         }
-        for (long commit :
-                since == 0 || last < since ? Set.<Long>of() : undecided().subSet(since, true, last, true)) {
-            String key = key(commit, carrier.path());
-            if (records.receipts().get(key) == null) {
-                records.receipts()
-                        .putUnchecked(
-                                key,
-                                Receipt.newBuilder().setKey(key).setSince(since).build());
-            }
+        if (since != 0 && last >= since) {
+            undecided()
+                    .subSet(since, true, last, true)
+                    .forEach(commit -> records.receipts().add(commit, target.path(), since));
         }
     }
 
+    /** Returns the sequences of the commits that can still be rolled back. */
     private NavigableSet<Long> undecided() {
         if (undecided == null) {
             try {
                 undecided = deadlines
-                        .rollbacks(records.header().getBranch(), timeline.head().commit())
+                        .rollbacks(records.settings().branch(), timeline.head().commit())
                         .navigableKeySet();
             } catch (CorruptObjectException e) {
                 undecided = new TreeSet<>(); // damaged deadlines roll nothing back
@@ -72,33 +74,25 @@ public final class RollbackCheck {
         return undecided;
     }
 
-    /** Deletes the receipts of decided commits. The carriers must be up to date. */
+    /** Deletes the receipts of decided commits. The pending changes must be up to date. */
     public void dropReceipts() {
-        if (records.receipts().size() > 0) {
-            String oldest =
-                    key(undecided().isEmpty() ? Long.MAX_VALUE : undecided().first(), "");
+        if (!records.receipts().isEmpty()) {
             records.receipts()
-                    .all()
-                    .map(Receipt::getKey)
-                    .takeWhile(key -> key.compareTo(oldest) < 0)
-                    .forEach(key -> records.receipts().putUnchecked(key, null));
+                    .dropBefore(undecided().isEmpty() ? Long.MAX_VALUE : undecided().first());
         }
     }
 
-    private static String key(long commit, String path) {
-        return HexFormat.of().toHexDigits(commit) + TargetKeys.key(path);
-    }
-
-    /** Returns whether a commit is a rollback, and the target had passed the value of its change. That of a correction restores the mistake. */
+    /** Returns whether the commit of a change is a rollback, and restores a value that the target had passed. */
     boolean restores(long commit, String path, Change change, InputChanges changes) {
-        CommitState state = commit == 0 || records.receipts().size() == 0 ? null : timeline.at(commit);
-        Receipt receipt =
-                state == null ? null : records.receipts().get(key(state.commit().rollsBack(), path));
-        return receipt != null && changes.isMadeAt(receipt.getSince() - 1, change);
+        CommitState state = commit == 0 || records.receipts().isEmpty() ? null : timeline.at(commit);
+        OptionalLong passed = state == null
+                ? OptionalLong.empty()
+                : records.receipts().passedBefore(state.commit().rollsBack(), path);
+        return passed.isPresent() && changes.isMadeAt(passed.getAsLong(), change);
     }
 
-    /** Returns whether a target lacks no other change than rollbacks that need no wave. Without the history, its first change decides. */
-    public boolean areAllChanges(TargetState row) {
+    /** Returns whether a target is due only for rollbacks that need no wave. If the history is pruned, its first missing commit decides. */
+    public boolean isDueOnlyForRollbacks(TargetState row) {
         if (row.rollback() == 0 || (records.hasWaves() && !row.permit().isFree())) {
             return false;
         }
@@ -120,12 +114,10 @@ public final class RollbackCheck {
     }
 
     private List<ByteString> digests(CommitState state, String path) {
-        Stream<String> reads = Stream.ofNullable(records.result(path))
-                .flatMap(last -> Stream.concat(
-                        last.getReadsList().stream().map(ReadDigest::getRead), last.getDroppedList().stream()));
-        return Stream.concat(
-                        Stream.of(ancestors.digest(state, path)),
-                        reads.map(read -> ancestors.digest(state, new Read(read))))
+        CallResult last = Objects.requireNonNullElse(records.result(path), CallResult.NONE);
+        Stream<Read> reads =
+                Stream.concat(last.input().reads().stream().map(ReadResult::read), last.droppedReads().stream());
+        return Stream.concat(Stream.of(ancestors.digest(state, path)), reads.map(read -> ancestors.digest(state, read)))
                 .toList();
     }
 }

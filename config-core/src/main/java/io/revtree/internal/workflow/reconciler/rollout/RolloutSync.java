@@ -3,292 +3,327 @@ package io.revtree.internal.workflow.reconciler.rollout;
 import com.google.protobuf.ByteString;
 import io.revtree.CorruptObjectException;
 import io.revtree.PrunedRevisionException;
-import io.revtree.internal.workflow.reconciler.device.Handovers;
+import io.revtree.internal.workflow.reconciler.device.PendingMoves;
+import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
+import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
 import io.revtree.internal.workflow.reconciler.due.Resealer;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
-import io.revtree.internal.workflow.reconciler.due.WaveField;
+import io.revtree.internal.workflow.reconciler.input.LedgerCursor;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.Failure;
+import io.revtree.internal.workflow.reconciler.plan.PendingChanges;
 import io.revtree.internal.workflow.reconciler.plan.Planner;
+import io.revtree.internal.workflow.reconciler.plan.RolloutEvent;
+import io.revtree.internal.workflow.reconciler.plan.RolloutEvent.OfDevice;
 import io.revtree.internal.workflow.reconciler.plan.RolloutRecord;
+import io.revtree.internal.workflow.reconciler.plan.RolloutState;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Load;
+import io.revtree.internal.workflow.reconciler.plan.WaveStage;
 import io.revtree.internal.workflow.reconciler.state.CallPermit;
 import io.revtree.internal.workflow.reconciler.state.CallState;
 import io.revtree.internal.workflow.reconciler.state.TargetEvent;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.CallResult;
+import io.revtree.internal.workflow.reconciler.stored.InputPair;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
 import io.revtree.internal.workflow.records.RecordIds;
-import io.revtree.ledger.LedgerProtos.Cursor;
-import io.revtree.ledger.LedgerProtos.Plan;
-import io.revtree.ledger.LedgerProtos.Result;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The link between the targets of a ledger and the {@link Planner}. It tells the planner what each edited target carries and whether its
- * device has that, and gives the target the permit that follows. Not thread-safe.
+ * The link between the targets of a ledger and the {@link Planner}, for one transaction. It tells the planner the pending changes of each edited
+ * target and the state of its device, and gives the target the {@link CallPermit} that follows from its stage. Not thread-safe.
  */
 public final class RolloutSync {
 
     private final LedgerRecords records;
+    private final RolloutState state;
     private final Timeline timeline;
     private final CommitState head;
-    private final PendingChangeSearch loads;
+    private final RollbackCheck rollbacks;
+    private final PendingChangeSearch search;
     private final Planner planner;
-    private final Map<Long, Boolean> mending = new HashMap<>();
 
-    public RolloutSync(LedgerRecords records, Timeline timeline, PendingChangeSearch loads, RollbackCheck rollbacks, long now) {
+    /** Whether a commit has edited only failed targets, by its sequence. */
+    private final Map<Long, Boolean> corrections = new HashMap<>();
+
+    public RolloutSync(
+            LedgerRecords records, Timeline timeline, ResealedAncestors ancestors, RollbackCheck rollbacks, long now) {
         this.records = records;
+        this.state = records.rollouts();
         this.timeline = timeline;
         this.head = timeline.head();
-        this.loads = loads;
-        records.rolloutState().head = head.commit().sequence();
-        this.planner =
-                records.planner(new RolloutRecord.Start(RecordIds.bytes(head.commit().id()), now), passed -> {
-                    rollbacks.notePass(passed);
-                    loads.unexpect(passed);
-                    if (records.targets().permit(passed.path()) != null
-                            || !passed.changes().equals(passed.tried())) {
-                        records.noteEdited(passed.path());
-                    }
-                });
+        this.rollbacks = rollbacks;
+        this.search = new PendingChangeSearch(records, timeline, ancestors, rollbacks);
+        this.planner = new Planner(
+                state,
+                records.settings().waveRules(),
+                head.commit().sequence(),
+                new RolloutRecord.Start(RecordIds.bytes(head.commit().id()), now),
+                this::passed);
     }
 
     public Planner planner() {
         return planner;
     }
 
-    private Plan.Builder plan() {
-        return records.header().getStagingBuilder().getPlanBuilder();
+    private void passed(RolloutTarget target, List<Change> changes) {
+        rollbacks.notePass(target, changes);
+        search.forgetExpectedReads(target);
+        if (records.targets().permit(target.path()) != null || !target.changes().equals(changes)) {
+            records.markEdited(target.path());
+        }
     }
 
-    /** Brings the carriers, the halts and the permits up to date with all edits so far. */
-    public void follow() {
-        if (!records.hasPlan()) {
-            new Release04Takeover(records, this, loads).takeOver();
-        } else if (!plan().getIsDescribed()) {
-            describeAll(false);
+    /** Brings the pending changes, the halts and the permits up to date with all edits so far. It may be called at any time. */
+    public void update() {
+        if (records.release04().exist()) {
+            new Release04Takeover(records, this).run();
+        } else if (!records.changeSearch().coversAllTargets()) {
+            searchAll(false);
         }
+        // A pass or a halt changes further targets, so this is repeated until nothing changes.
         Set<String> edited;
         do {
             edited = records.takeEdited();
-            forEachUnit(head.readingAhead(List.copyOf(edited), records), unit -> describe(unit, false));
-            planner.settle();
-            edited.addAll(records.storedRolloutState().takeRestaged());
-            forEachUnit(edited.stream(), this::grant);
+            forEachMove(head.readingAhead(List.copyOf(edited), records), move -> search(move, false));
+            planner.updateHalts();
+            edited.addAll(records.rolloutTables().takeRestaged());
+            forEachMove(edited.stream(), this::grantPermits);
         } while (!edited.isEmpty());
     }
 
-    /** Gives a target its first carrier while a comparison has its node at hand, so that no later step reads the fleet again. */
-    public void compared(TargetState row, ByteString digest, @Nullable Result last) {
-        if (!row.isApplied()
-                && !row.isInvolved()
-                && records.hasPlan()
-                && records.carrier(row.path()) == null
-                && last != null
-                && !row.device().isUncertain()) {
-            planner.wants(row.path(), loads.first(row, digest, last), false);
-            planner.sighted(row.path(), records.presence(row), false);
-            records.noteFollowed(row.path());
-        }
-    }
-
-    public void describeAll(boolean expectsAnew) {
-        plan().setIsDescribed(true);
-        WaveField unused = loads.field();
-        records.rolloutState().isChoiceCurrent = false;
-        List<String> paths = Stream.concat(
-                        records.pending().map(TargetState::path), records.rolloutState().carriers.keySet().stream())
-                .distinct()
-                .toList();
-        forEachUnit(head.readingAhead(paths, records), unit -> {
-            describe(unit, expectsAnew);
-            for (TargetState row : unit) {
-                RolloutTarget carrier = records.carrier(row.path());
-                if (carrier != null) {
-                    Load old = carrier.load();
-                    planner.wants(
-                            row.path(),
-                            new Load(old.changes(), loads.ring(row.path()), old.unit(), old.since(), old.inputs()),
-                            false);
-                }
-            }
-        });
-    }
-
-    /** Lets the additions that came before any success carry the reads that the first one has shown. Freed ones stay free. */
-    public void learnReads() {
-        Result example = plan().getLacksExample() ? loads.expected().example() : null;
-        if (example != null) {
-            plan().clearLacksExample();
-            if (!LedgerRecords.appliedReads(example).isEmpty()) {
-                List<RolloutTarget> freed = records.rolloutState().carriers.values().stream()
-                        .filter(RolloutTarget::isFree)
-                        .toList();
-                describeAll(true);
-                freed.forEach(carrier -> planner.free(carrier.path()));
-                follow();
-            }
-        }
-    }
-
-    private void forEachUnit(Stream<String> paths, Consumer<List<TargetState>> action) {
-        Set<String> partners = new HashSet<>();
+    /** Calls an action for each target together with those that moves connect with it. Without a move, that is a list of one. */
+    private void forEachMove(Stream<String> paths, Consumer<List<TargetState>> action) {
+        Set<String> done = new HashSet<>();
         paths.forEach(path -> {
-            if (!partners.contains(path)) {
-                List<TargetState> unit = Handovers.connected(records, path);
-                unit.subList(1, unit.size()).forEach(row -> partners.add(row.path()));
-                action.accept(unit);
+            if (!done.contains(path)) {
+                List<TargetState> move = PendingMoves.connected(records, path);
+                move.subList(1, move.size()).forEach(partner -> done.add(partner.path()));
+                action.accept(move);
             }
         });
     }
 
-    private void describe(List<TargetState> unit, boolean expectsAnew) {
-        String name = unit.get(0).isInvolved()
-                ? Collections.min(unit.stream().map(TargetState::path).toList())
+    // Pending changes
+
+    private void setChanges(String path, PendingChanges pending) {
+        planner.handle(path, new RolloutEvent.Changed(pending, false));
+    }
+
+    private void search(List<TargetState> move, boolean predictsReadsAgain) {
+        String name = move.get(0).isPartOfMove()
+                ? Collections.min(move.stream().map(TargetState::path).toList())
                 : "";
-        for (TargetState row : unit) {
-            RolloutTarget old = records.carrier(row.path());
-            Load load = loads.of(row, old, name, expectsAnew);
-            planner.wants(row.path(), load, old != null && old.failure() != null && isMended(old, load));
+        for (TargetState row : move) {
+            RolloutTarget old = state.target(row.path());
+            PendingChanges pending = search.of(row, old, name, predictsReadsAgain);
+            planner.handle(
+                    row.path(),
+                    new RolloutEvent.Changed(
+                            pending, old != null && old.failure() != null && hasCorrection(old, pending)));
             if (old == null && row.hasError()) { // it has failed outside of all waves
-                planner.hadFailed(
+                planner.handle(
                         row.path(),
-                        row.waits() ? Failure.Cause.REFUSED : Failure.Cause.LATE,
-                        Failure.Weight.ACCEPTED,
-                        change -> false);
+                        new RolloutEvent.FailedEarlier(
+                                row.waits() ? Failure.Cause.REFUSED : Failure.Cause.TIMED_OUT,
+                                Failure.Handling.ACCEPTED,
+                                change -> false));
             }
         }
     }
 
-    private boolean isMended(RolloutTarget old, Load load) {
+    private boolean hasCorrection(RolloutTarget old, PendingChanges pending) {
         Set<Long> known = Change.ids(old.changes());
-        return load.changes().stream()
+        return pending.changes().stream()
                 .anyMatch(change -> !known.contains(change.id())
-                        && mending.computeIfAbsent(change.commit(), this::touchesOnlyFailed));
+                        && corrections.computeIfAbsent(change.commit(), this::editsOnlyFailedTargets));
     }
 
-    private boolean touchesOnlyFailed(long commit) {
+    private boolean editsOnlyFailedTargets(long commit) {
         try {
             CommitStep step = commit == 0 ? null : timeline.stepTo(commit);
             return step != null
-                    && step.madeDue(records, reader -> true).stream()
-                            .map(records::carrier)
-                            .allMatch(carrier -> carrier != null && carrier.failure() != null);
+                    && step.madeDue(records, ReaderIndex.Filter.ALL).stream()
+                            .map(state::target)
+                            .allMatch(target -> target != null && target.failure() != null);
         } catch (CorruptObjectException | PrunedRevisionException e) {
             return false;
         }
     }
 
-    /**
-     * The targets of a move get the weakest of their permits, since the first call lets all others follow. A running call keeps its own: the
-     * wave waits for it by that permit, which also stores its stage.
-     */
-    private void grant(List<TargetState> unit) {
-        CallPermit weakest = CallPermit.FREE;
-        for (TargetState row : unit) {
-            planner.sighted(
-                    row.path(),
-                    records.presence(row),
-                    row.hasError() && row.trouble().attempts() > 0);
-            if (row.isApplied()) {
-                planner.has(row.path());
-            } else if (!row.isRunning() && !(row.call() instanceof CallState.Refused)) {
-                planner.lacks(row.path());
+    /** Computes the pending changes and the rings of all targets again. */
+    public void searchAll(boolean predictsReadsAgain) {
+        records.changeSearch().setCoversAllTargets(true);
+        search.checkRingField();
+        state.discardChoice();
+        List<String> paths = Stream.concat(
+                        records.targets().all().map(TargetState::path),
+                        state.targets().stream().map(RolloutTarget::path))
+                .distinct()
+                .toList();
+        forEachMove(head.readingAhead(paths, records), move -> {
+            search(move, predictsReadsAgain);
+            for (TargetState row : move) {
+                RolloutTarget target = state.target(row.path());
+                if (target != null) {
+                    setChanges(row.path(), target.pending().withRing(search.ring(row.path())));
+                }
             }
-            RolloutTarget carrier = records.carrier(row.path());
-            weakest = carrier != null && permit(carrier).compareTo(weakest) < 0 ? permit(carrier) : weakest;
-        }
-        for (TargetState row : unit) {
-            RolloutTarget carrier = records.carrier(row.path());
-            CallPermit permit = carrier == null ? CallPermit.HELD : row.isRunning() ? permit(carrier) : weakest;
-            if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !loads.isRepeated(row))) {
-                boolean rests =
-                        permit == CallPermit.ADMITTED && (row.waits() || row.call() instanceof CallState.BackingOff);
-                records.targets()
-                        .put(
-                                (rests ? row.after(new TargetEvent.Retried()) : row)
-                                        .after(new TargetEvent.Permitted(permit)),
-                                row.hasResult());
-            }
-        }
+        });
     }
 
-    private static CallPermit permit(RolloutTarget carrier) {
-        return switch (carrier.stage()) {
-            case WAITING ->
-                switch (carrier.invitation()) {
-                    case NONE -> CallPermit.HELD;
-                    case SCARCE -> CallPermit.SCARCE;
-                    case OPEN -> CallPermit.INVITED;
-                };
-            case PROBED -> CallPermit.INVITED;
-            case ADMITTED -> CallPermit.ADMITTED;
-            case CALLED -> CallPermit.CALLED;
-            case APPLIED, SUMMONED, ARRIVED -> CallPermit.HELD;
-            case FREE, FREE_CALLED -> CallPermit.FREE;
-        };
-    }
-
-    public void began(TargetState row) {
-        if (row.permit() != CallPermit.REPEATED) {
-            planner.called(row.path());
-            records.noteFollowed(row.path());
+    /** Sets the first changes of a target while a comparison has its node at hand, so that {@link #update} need not read the fleet again. */
+    public void compared(TargetState row, ByteString digest, @Nullable CallResult last) {
+        if (!row.isApplied()
+                && !row.isPartOfMove()
+                && !records.release04().exist()
+                && state.target(row.path()) == null
+                && last != null
+                && !row.device().isUncertain()) {
+            setChanges(row.path(), search.ofNewlyDue(row, digest, last));
+            planner.handle(row.path(), new RolloutEvent.PresenceKnown(TargetPresence.of(records, row), false));
+            records.unmarkEdited(row.path());
         }
     }
 
-    /** Notes the recorded end of a call, which may have made reads that nobody expected. */
-    public void ended(String path, BiConsumer<Planner, String> outcome) {
-        RolloutTarget old = records.carrier(path);
-        if (old != null && old.isOnTrial() && !old.isFree() && old.load().unit().isEmpty()) {
-            describe(Handovers.connected(records, path), false);
-            if (!old.equals(records.carrier(path))) {
-                planner.sentAlso(path, loads.readByLastCall(path));
-            }
-            if (old.stage() == RolloutTarget.Stage.CALLED && records.pending(path) == null) {
-                records.noteFollowed(path);
+    /** Adds reads to the changes of the targets that were added before any call had succeeded, once a success has shown what the driver reads. */
+    void learnReads() {
+        CallResult example = records.changeSearch().lacksExampleCall() ? search.exampleCall() : null;
+        if (example != null) {
+            records.changeSearch().setLacksExampleCall(false);
+            if (!example.appliedReads().isEmpty()) {
+                List<RolloutTarget> free =
+                        state.targets().stream().filter(RolloutTarget::isFree).toList();
+                searchAll(true);
+                free.forEach(target -> planner.handle(target.path(), RolloutEvent.OfAdmin.FREED));
+                update();
             }
         }
-        if (old != null && old.isMember()) {
-            plan().clearSoakSince(); // a late success needs the whole soak
-        }
-        outcome.accept(planner, path);
     }
 
-    /** Fails a target whose device has undone its last call, which has brought the commits from one on. */
-    public void fellBack(String path, long since) {
-        RolloutTarget old = records.carrier(path);
-        if (old == null || !old.isTouched()) {
-            planner.wants(path, loads.since(since, loads.before(since, path), records.state(path)), false);
-        }
-        planner.fellBack(path);
+    /** Makes all changes of a target from a commit on pending again, although its calls have brought them. */
+    void unpassSince(String path, long since) {
+        setChanges(path, search.since(since, search.inputBefore(since, path), records.state(path)));
     }
 
-    /** Lets a pending target carry all its fields and reads, since nobody knows which of them its device has. */
+    /** Makes all fields and reads of a pending target its changes, since nobody knows which of them its device has. */
     public void forgetPassed(String path) {
         TargetState row = records.state(path);
-        planner.wants(path, loads.since(row.since(), PendingChangeSearch.UNKNOWN, row), false);
+        setChanges(path, search.since(row.since(), InputPair.Passed.UNKNOWN, row));
     }
 
-    /** Carries the roll-outs across a change of the schema. */
-    public void reseal(Resealer resealer, Cursor earlier) {
-        List.copyOf(records.rolloutState().carriers.values())
-                .forEach(carrier -> planner.wants(carrier.path(), loads.resealed(carrier, resealer, earlier), false));
-        follow();
-        describeAll(false);
-        if (!records.rolloutState().batches.isEmpty() && resealer.marksSecrets(RecordIds.id(earlier.getSchema()))) {
-            planner.forgetTexts(Resealer.REMOVED_TEXT);
+    /** Translates the roll-outs across a change of the schema. */
+    public void reseal(Resealer resealer, LedgerCursor earlier) {
+        state.targets().forEach(target -> setChanges(target.path(), search.resealed(target, resealer, earlier)));
+        update();
+        searchAll(false);
+        if (!state.rollouts().isEmpty() && resealer.marksSecrets(RecordIds.id(earlier.schema()))) {
+            planner.redact(Resealer.REMOVED_TEXT);
         }
+    }
+
+    // Permits
+
+    /**
+     * The paths of a move all get the weakest of their permits, since the first call lets all others follow. A running call keeps its own
+     * permit, by which the wave waits for it.
+     */
+    private void grantPermits(List<TargetState> move) {
+        CallPermit weakest = CallPermit.FREE;
+        for (TargetState row : move) {
+            reportDevice(row);
+            RolloutTarget target = state.target(row.path());
+            if (target != null && permit(target.stage()).compareTo(weakest) < 0) {
+                weakest = permit(target.stage());
+            }
+        }
+        for (TargetState row : move) {
+            RolloutTarget target = state.target(row.path());
+            CallPermit permit = target == null ? CallPermit.HELD : row.isRunning() ? permit(target.stage()) : weakest;
+            if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !search.isRepetition(row))) {
+                // A wave must not wait for the end of a backoff, or for a target that only a retry would call.
+                boolean needsRetry =
+                        permit == CallPermit.ADMITTED && (row.waits() || row.call() instanceof CallState.BackingOff);
+                records.putPermitted((needsRetry ? row.after(new TargetEvent.Retried()) : row)
+                        .after(new TargetEvent.Permitted(permit)));
+            }
+        }
+    }
+
+    private void reportDevice(TargetState row) {
+        boolean isFailing = row.hasError() && row.trouble().attempts() > 0;
+        planner.handle(row.path(), new RolloutEvent.PresenceKnown(TargetPresence.of(records, row), isFailing));
+        if (row.isApplied()) {
+            planner.handle(row.path(), OfDevice.CURRENT);
+        } else if (!row.isRunning() && !(row.call() instanceof CallState.Refused)) {
+            planner.handle(row.path(), OfDevice.STALE);
+        }
+    }
+
+    private static CallPermit permit(WaveStage stage) {
+        if (stage instanceof WaveStage.Waiting) {
+            return switch (stage.retryPermit()) {
+                case NONE -> CallPermit.HELD;
+                case NEEDS_SLOT -> CallPermit.RETRY_WITH_SLOT;
+                case UNLIMITED -> CallPermit.RETRY;
+            };
+        } else if (stage instanceof WaveStage.Admitted) {
+            return CallPermit.ADMITTED;
+        } else if (stage instanceof WaveStage.Called) {
+            return CallPermit.CALLED;
+        } else if (stage instanceof WaveStage.Retrying) {
+            return CallPermit.RETRY;
+        } else if (stage instanceof WaveStage.Free || stage instanceof WaveStage.FreeCalled) {
+            return CallPermit.FREE;
+        }
+        return CallPermit.HELD; // its call has succeeded, and a further change waits for the verdict
+    }
+
+    // Calls
+
+    /** Notes that the call of a target begins. */
+    public void began(TargetState row) {
+        if (row.permit() != CallPermit.REPEATED) {
+            planner.handle(row.path(), OfDevice.CALL_BEGAN);
+            records.unmarkEdited(row.path());
+        }
+    }
+
+    /** Notes the end of a call, whose result is recorded. The call may have made reads that nobody had predicted, and so sent more changes. */
+    public void ended(String path, OfDevice outcome) {
+        RolloutTarget old = state.target(path);
+        if (old != null && old.awaitsVerdict() && !old.isFree() && !old.pending().isPartOfMove()) {
+            search(PendingMoves.connected(records, path), false);
+            if (!old.equals(state.target(path))) {
+                planner.handle(path, new RolloutEvent.AlsoSent(search.readByLastCall(path)));
+            }
+            if (old.stage() instanceof WaveStage.Called && records.pending(path) == null) {
+                records.unmarkEdited(path);
+            }
+        }
+        if (old != null && old.isInWave()) {
+            records.waveTimer().cancelSoak(); // a late success needs the whole soak
+        }
+        planner.handle(path, outcome);
+    }
+
+    /** Fails a target whose agent has undone its last call, which had brought the commits from one on. */
+    public void fellBack(String path, long since) {
+        RolloutTarget old = state.target(path);
+        if (old == null || !old.isExposed()) {
+            unpassSince(path, since);
+        }
+        planner.handle(path, OfDevice.FELL_BACK);
     }
 }

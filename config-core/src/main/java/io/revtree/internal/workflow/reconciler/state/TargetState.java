@@ -133,7 +133,7 @@ public record TargetState(
     }
 
     /** Returns whether a move needs a call for the target, whatever its digests say. */
-    public boolean isInvolved() {
+    public boolean isPartOfMove() {
         return !(move instanceof MoveState.None);
     }
 

@@ -177,7 +177,7 @@ public final class Transitions {
 
     private void compared(Compared head) {
         Difference difference = head.difference();
-        if (difference == null && !isUncertain && !old.isInvolved()) {
+        if (difference == null && !isUncertain && !old.isPartOfMove()) {
             call = new Applied();
             return;
         }
@@ -299,7 +299,7 @@ public final class Transitions {
         mayBeWiped &= unreached.before().mayBeWiped();
         error = unreached.error();
         isAbsence = true;
-        call = unreached.isSame() && !isUncertain && !old.isInvolved()
+        call = unreached.isSame() && !isUncertain && !old.isPartOfMove()
                 ? new Applied()
                 : new BackingOff(unreached.nextTry());
     }

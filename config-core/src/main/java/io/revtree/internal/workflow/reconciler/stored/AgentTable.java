@@ -3,10 +3,11 @@ package io.revtree.internal.workflow.reconciler.stored;
 import io.revtree.internal.commit.branch.SideTable;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.path.Tree;
-import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.call.AwaitedRequest;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Presence;
 import io.revtree.internal.workflow.reconciler.input.TargetKeys;
+import io.revtree.internal.workflow.reconciler.plan.Presence;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.Sighting;
 import java.time.Instant;
@@ -17,21 +18,40 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The last signs of life of the agents, by target. A target without a row counts as present. Only reads are thread-safe. */
+/** The facts about the agent of each target: its last sign of life, and its last call. A target without a row counts as present. Only reads are thread-safe. */
 public final class AgentTable {
 
     private static final long ABSENCE_MICROS = TimeUnit.MICROSECONDS.convert(AgentSettings.ABSENCE);
+
+    /**
+     * The facts by which the statement of an agent is checked.
+     *
+     * @param unrecordedUpTo the number up to which calls of the target may have left no result
+     * @param retriedAfter the highest number of a call at the last retry; 0 once an agent has reported a later call
+     * @param isLasting whether the last call went to an agent whose state lasts as long as its host
+     * @param effects the {@link AgentStatement#effects} of that call; 0 if they are unknown
+     */
+    public record CallFacts(long unrecordedUpTo, long retriedAfter, boolean isLasting, int effects) {}
 
     private final SideTable<Sighting> rows;
     private final Consumer<String> onChange;
 
     /** @param onChange gets each target whose presence changes */
-    public AgentTable(Tree tree, Consumer<String> onChange) {
+    AgentTable(Tree tree, Consumer<String> onChange) {
         this.rows = new SideTable<>(tree, Header.SIGHTINGS_FIELD_NUMBER, Sighting.class);
         this.onChange = onChange;
     }
 
-    public SideTable<?> table() {
+    public long size() {
+        return rows.size();
+    }
+
+    public CallFacts callFacts(String path) {
+        Sighting row = row(path);
+        return new CallFacts(row.getUnrecorded(), row.getRetried(), row.getIsLasting(), row.getEffects());
+    }
+
+    SideTable<?> table() {
         return rows;
     }
 
@@ -41,7 +61,7 @@ public final class AgentTable {
 
     public Presence presence(String path) {
         Sighting row = row(path);
-        return row.getIsAbsent() ? Presence.ABSENT : row.getReturned() == 0 ? Presence.PRESENT : Presence.SPORADIC;
+        return row.getIsAbsent() ? Presence.ABSENT : row.getReturned() == 0 ? Presence.PRESENT : Presence.JUST_RETURNED;
     }
 
     public @Nullable Instant lastSeen(String path) {
@@ -60,23 +80,23 @@ public final class AgentTable {
                 .map(AgentTable::path);
     }
 
-    /** Passes on the targets that differ from an earlier table, each with the answer that the servers owe. */
+    /** Passes on the targets that differ from an earlier table, each with the request that the servers must now record at once. */
     public void changesSince(@Nullable AgentTable earlier, BiConsumer<String, AwaitedRequest> changes) {
         rows.changesSince(earlier == null ? null : earlier.rows, (old, row) -> {
-            if (sought(old) != sought(row)) {
-                changes.accept(path(row == null ? Objects.requireNonNull(old) : row), sought(row));
+            if (awaited(old) != awaited(row)) {
+                changes.accept(path(row == null ? Objects.requireNonNull(old) : row), awaited(row));
             }
         });
     }
 
-    private static AwaitedRequest sought(@Nullable Sighting row) {
+    private static AwaitedRequest awaited(@Nullable Sighting row) {
         if (row != null && row.getIsSummoned()) {
             return AwaitedRequest.NEW_REQUEST;
         }
         return row != null && row.getIsAbsent() ? AwaitedRequest.ANY_REQUEST : AwaitedRequest.NOTHING;
     }
 
-    /** Notes a request of an agent. An old one does not answer a summons, since a dead host leaves its connection open. */
+    /** Notes a request of an agent. Only a new one answers a health probe, since a dead host leaves its connection open. */
     public void seen(String path, long time, boolean isNew) {
         Sighting old = row(path);
         Sighting.Builder next = old.toBuilder().setSeen(Math.max(old.getSeen(), time));
@@ -87,26 +107,27 @@ public final class AgentTable {
         put(path, next);
     }
 
-    public void miss(String path) {
+    public void markAbsent(String path) {
         put(path, row(path).toBuilder().setIsAbsent(true));
     }
 
-    public void summon(String path) {
+    /** Begins a health probe, which only a new request of the agent ends. */
+    public void requestProbe(String path) {
         put(path, row(path).toBuilder().setIsSummoned(true));
     }
 
     /** Notes that the calls of a target up to a number may have left no result. */
-    public void unrecorded(String path, long number) {
+    public void noteUnrecordedCalls(String path, long number) {
         put(path, row(path).toBuilder().setUnrecorded(number));
     }
 
     /** Notes the highest number of a call at a retry; 0 once that retry is done. */
-    public void retried(String path, long number) {
+    public void noteRetry(String path, long number) {
         put(path, row(path).toBuilder().setRetried(number));
     }
 
     /** Notes whether the agent that fetches a call will remember it, and what it does with it. */
-    public void fetched(String path, boolean isLasting, int effects) {
+    public void noteFetch(String path, boolean isLasting, int effects) {
         Sighting known = row(path);
         if (known.getIsLasting() != isLasting || known.getEffects() != effects) {
             put(path, known.toBuilder().setIsLasting(isLasting).setEffects(effects));
@@ -115,10 +136,10 @@ public final class AgentTable {
 
     /** Lets the next call go to an agent that does less than that of the last one. */
     public void forgetEffects(String path) {
-        fetched(path, row(path).getIsLasting(), 0);
+        noteFetch(path, row(path).getIsLasting(), 0);
     }
 
-    public void remove(String path) {
+    void remove(String path) {
         rows.putUnchecked(TargetKeys.key(path), null);
     }
 
@@ -133,7 +154,7 @@ public final class AgentTable {
     }
 
     /** Returns the row of a target, or an empty one. */
-    public Sighting row(String path) {
+    private Sighting row(String path) {
         return Objects.requireNonNullElse(rows.get(TargetKeys.key(path)), Sighting.getDefaultInstance());
     }
 

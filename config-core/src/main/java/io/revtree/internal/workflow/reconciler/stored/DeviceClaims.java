@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The index between targets and the devices that their identities name. No lookup grows with the fleet, even if all its targets have one
- * identity. Only reads are thread-safe.
+ * The index between targets and the devices that their {@code --identity} names. A <em>claim</em> is one relation of a target to a device. No
+ * lookup grows with the fleet, even if all its targets have one identity. Only reads are thread-safe.
  */
 public final class DeviceClaims {
 
@@ -24,7 +25,7 @@ public final class DeviceClaims {
     public enum Role {
         /** The node at the head names the device. */
         WANTS,
-        /** A call has been for the device, which may still have its state. It has no index. */
+        /** A call has gone to the device, which may still have its state. The targets with this role cannot be listed. */
         HOLDS,
         /** It holds the device and still wants it, or its call for the device is running. */
         CONFIGURES,
@@ -55,12 +56,29 @@ public final class DeviceClaims {
     private final SideTable<ClaimRow> rows;
     private Set<String> outdated = new LinkedHashSet<>();
 
-    public DeviceClaims(Tree tree) {
+    private boolean coverAllTargets;
+
+    DeviceClaims(Tree tree, Header header) {
         rows = new SideTable<>(tree, Header.CLAIMS_FIELD_NUMBER, ClaimRow.class);
+        coverAllTargets = header.getHasClaims();
     }
 
-    public SideTable<ClaimRow> table() {
+    public boolean isEmpty() {
+        return rows.size() == 0;
+    }
+
+    /** Deletes all claims, after a change of the field. */
+    void clear() {
+        rows.clear();
+        coverAllTargets = false;
+    }
+
+    SideTable<?> table() {
         return rows;
+    }
+
+    void writeTo(Header.Builder header) {
+        header.setHasClaims(coverAllTargets);
     }
 
     private Stream<Claim> of(String path) {
@@ -135,12 +153,16 @@ public final class DeviceClaims {
         rows.putUnchecked(key, exists ? row.setKey(key).build() : null);
     }
 
-    public void noteOutdated(String path) {
+    void noteOutdated(String path) {
         outdated.add(path);
     }
 
-    /** Returns the targets whose claims may have changed since the last call. */
-    public List<String> takeOutdated() {
+    /** Returns the targets whose claims may have changed since the last call. After a change of the field, these are all targets. */
+    public List<String> takeOutdated(Supplier<List<String>> allTargets) {
+        if (!coverAllTargets) {
+            coverAllTargets = true;
+            outdated.addAll(allTargets.get());
+        }
         List<String> taken = List.copyOf(outdated);
         outdated = new LinkedHashSet<>();
         return taken;

@@ -8,20 +8,19 @@ import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.ReadDigest;
 import io.revtree.ledger.LedgerProtos.Reader;
 import io.revtree.ledger.LedgerProtos.Result;
-import io.revtree.ledger.LedgerProtos.ResultOrBuilder;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The targets by the reads of their calls, so that a changed node finds its readers without a look at the others. Only reads are thread-safe. */
+/** The index from reads to the targets that have made them, so that an edit of a profile finds its switches without a scan. Only reads are thread-safe. */
 public final class ReaderIndex {
 
-    /** Most different reads of one call. */
+    /** The limit on the different reads of one call. */
     public static final int READS_MAX = 10_000;
 
     /** The {@code from} of a read that no call has made yet. */
@@ -30,6 +29,24 @@ public final class ReaderIndex {
     // No path has a control character.
     private static final String BEFORE_TARGET = "\n";
     private static final String AFTER_TARGETS = "\u000b";
+
+    /** A selection of the entries of the index. */
+    @FunctionalInterface
+    public interface Filter {
+
+        Filter ALL = (from, until) -> true;
+
+        /** The entries that a new commit concerns, which are all but the reads that a failed removal no longer makes. */
+        Filter CURRENT = (from, until) -> until == 0;
+
+        /** Returns the entries that the commit with a sequence concerned. */
+        static Filter at(long sequence) {
+            return (from, until) -> from <= sequence && (until == 0 || sequence < until);
+        }
+
+        /** Returns whether an entry counts that concerns the commits from one sequence until another, which is 0 for no end. */
+        boolean accepts(long from, long until);
+    }
 
     private final SideTable<Reader> rows;
     private final UnaryOperator<String> longPaths;
@@ -40,18 +57,18 @@ public final class ReaderIndex {
         this.longPaths = longPaths;
     }
 
-    SideTable<Reader> table() {
+    SideTable<?> table() {
         return rows;
     }
 
     /**
      * Follows a new result of a target. A call may fail before it comes to the read that made it due, so the earlier reads stay until a call
-     * succeeds; the new result gets their list.
+     * succeeds. Returns these dropped reads.
      *
      * @param result null if the target is gone
      * @param firstAfter the sequence after that of the call's commit; 0 if it is unknown
      */
-    void update(String path, Result old, Result.@Nullable Builder result, long firstAfter) {
+    List<String> update(String path, Result old, @Nullable Result result, long firstAfter) {
         Set<String> unused = readsOf(old);
         Set<String> dropped = new TreeSet<>(old.getDroppedList());
         for (String read : readsOf(result)) {
@@ -68,13 +85,13 @@ public final class ReaderIndex {
                     ? entry -> entry.getUntil() > 0 ? entry : entry.setUntil(Math.max(1, firstAfter))
                     : Reader.Builder::clearUntil;
             dropped.forEach(read -> edit(read, path, edit));
-            result.clearDropped().addAllDropped(dropped);
-        } else {
-            dropped.forEach(read -> rows.putUnchecked(key(read, path), null));
+            return List.copyOf(dropped);
         }
+        dropped.forEach(read -> rows.putUnchecked(key(read, path), null));
+        return List.of();
     }
 
-    private static Set<String> readsOf(@Nullable ResultOrBuilder row) {
+    private static Set<String> readsOf(@Nullable Result row) {
         Set<String> reads = new HashSet<>();
         if (row != null) {
             row.getReadsList().stream()
@@ -99,8 +116,8 @@ public final class ReaderIndex {
     }
 
     /** Sets whether the next call of a target is expected to make a read, so that a change of that node concerns the target too. */
-    public void expect(String read, String path, boolean isExpected) {
-        String key = key(read, path);
+    public void expect(Read read, String path, boolean isExpected) {
+        String key = key(read.text(), path);
         Reader old = rows.get(key);
         if (old == null ? isExpected : old.getFrom() == EXPECTED) {
             rows.putUnchecked(
@@ -142,10 +159,10 @@ public final class ReaderIndex {
     }
 
     /** Returns the paths of the targets that have made a read, for some entries of the index. */
-    public Stream<String> of(Read read, Predicate<Reader> counts) {
+    public Stream<String> of(Read read, Filter filter) {
         String prefix = read.text() + BEFORE_TARGET;
         return rows.range(prefix, prefix)
-                .filter(counts)
+                .filter(row -> filter.accepts(row.getFrom(), row.getUntil()))
                 .map(row -> row.getKey().substring(prefix.length()))
                 .map(key -> TargetKeys.isShortened(key) ? longPaths.apply(key) : key);
     }

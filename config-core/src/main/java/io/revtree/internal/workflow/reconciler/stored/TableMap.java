@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table as a map of decoded values, whose edits stay in memory until {@link #writeTo}. Only the first listing reads the whole table. A map
- * that is not edited any more is thread-safe.
+ * A stored table as a map of decoded values, whose edits stay in memory until {@link #writeTo}. A lookup decodes one row, and the first
+ * listing decodes all. A row may <em>imply</em> another value than it spells, as {@link RolloutTables} explains. Only reads are thread-safe.
  */
 final class TableMap<K, V, M extends Message> extends AbstractMap<K, V> {
 
@@ -26,7 +26,7 @@ final class TableMap<K, V, M extends Message> extends AbstractMap<K, V> {
     record Codec<K, V, M>(
             Function<K, String> rowKey, Function<M, K> key, Function<M, V> decode, BiFunction<K, V, M> encode) {}
 
-    /** A value beside the one that its row has. Either may be missing. */
+    /** The present value of a key, and the one that its row spells. Either may be missing. */
     private static final class Cell<V> {
         @Nullable
         V stored;
@@ -158,7 +158,7 @@ final class TableMap<K, V, M extends Message> extends AbstractMap<K, V> {
         return !edited.isEmpty();
     }
 
-    /** Returns a side tree with the edits. A row stays if it stands for its new value in that tree. */
+    /** Returns a side tree with the edits. A row is not written if it already implies its new value in that tree. */
     Tree writeTo(Tree tree, UnaryOperator<V> impliedNow) {
         if (isEdited() && isLoaded && cells.values().stream().allMatch(cell -> cell.value == null)) {
             table.clear();

@@ -12,32 +12,88 @@ import io.revtree.ledger.LedgerProtos.Fetched;
 import io.revtree.ledger.LedgerProtos.Header;
 import io.revtree.ledger.LedgerProtos.OpenCall;
 import io.revtree.ledger.LedgerProtos.Pending;
+import io.revtree.ledger.LedgerProtos.Plan;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The table of the targets that are not applied. It alone knows their stored rows, and keeps their counts in the header in step. Only reads
- * are thread-safe.
- */
+/** The {@link TargetState} of each target that is not applied, and the numbers of them in some states. Only reads are thread-safe. */
 public final class TargetTable {
 
-    private final SideTable<Pending> rows;
-    private final Header.Builder header;
+    /**
+     * The numbers of pending targets that the brakes and the waves need in each round.
+     *
+     * @param failures those that count for the brake on failures
+     * @param removals those that count for the brake on mass removals
+     * @param urgent those that no brake holds
+     * @param fetched those whose running call an agent has fetched
+     * @param awaited those for whose calls the open wave waits
+     */
+    public record Counts(long failures, long removals, long disputed, long urgent, long fetched, long awaited) {
 
-    public TargetTable(Tree tree, Header.Builder header) {
-        this.rows = new SideTable<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
-        this.header = header;
+        private Counts plus(TargetState state, int sign) {
+            return new Counts(
+                    failures + (state.countsAsFailure() ? sign : 0),
+                    removals + (state.countsAsRemoval() ? sign : 0),
+                    disputed + (state.isDisputed() ? sign : 0),
+                    urgent + (state.isUrgent() ? sign : 0),
+                    fetched + (state.call() instanceof CallState.Running open && open.fetched() != null ? sign : 0),
+                    awaited + (state.permit().isAwaited() ? sign : 0));
+        }
     }
 
-    public @Nullable TargetState get(String path) {
+    /** The permits by their stored numbers. */
+    private static final List<CallPermit> PERMITS = List.of(
+            CallPermit.HELD,
+            CallPermit.RETRY_WITH_SLOT,
+            CallPermit.RETRY,
+            CallPermit.ADMITTED,
+            CallPermit.CALLED,
+            CallPermit.FREE,
+            CallPermit.REPEATED);
+
+    private final SideTable<Pending> rows;
+    private final BooleanSupplier keepsRelease04Stages;
+    private Counts counts;
+
+    /** @param keepsRelease04Stages tells whether release 0.4 still runs the waves, and needs its marks in the rows */
+    TargetTable(Tree tree, Header header, BooleanSupplier keepsRelease04Stages) {
+        this.rows = new SideTable<>(tree, Header.PENDING_FIELD_NUMBER, Pending.class);
+        this.keepsRelease04Stages = keepsRelease04Stages;
+        this.counts = new Counts(
+                header.getFailures(),
+                header.getRemovals(),
+                header.getDisputed(),
+                header.getUrgent(),
+                header.getFetched(),
+                header.getStaging().getPlan().getAwaited());
+    }
+
+    public Counts counts() {
+        return counts;
+    }
+
+    public boolean isEmpty() {
+        return rows.size() == 0;
+    }
+
+    @Nullable
+    TargetState get(String path) {
         return decodeAny(rows.get(TargetKeys.key(path)));
     }
 
+    TargetState state(String path) {
+        TargetState state = get(path);
+        return state == null ? TargetState.applied(path) : state;
+    }
+
+    /** Returns the permit of a target; null if it is applied. */
     public @Nullable CallPermit permit(String path) {
         Pending row = rows.get(TargetKeys.key(path));
-        return row == null ? null : CallPermit.valueOf(row.getPermit().name());
+        return row == null ? null : PERMITS.get(row.getPermitValue());
     }
 
     /** Returns the targets by path. Later edits do not show in this lazy stream. */
@@ -60,39 +116,25 @@ public final class TargetTable {
     }
 
     /** Stores a state, and returns the one that it replaces; null for an applied one. */
-    public @Nullable TargetState put(TargetState state, boolean hasResult) {
+    @Nullable
+    TargetState put(TargetState state, boolean hasResult) {
         String key = TargetKeys.key(state.path());
         Pending stored = rows.get(key);
         TargetState old = decodeAny(stored);
         if (old != null) {
-            count(old, -1);
+            counts = counts.plus(old, -1);
         }
         if (state.isApplied()) {
             rows.putUnchecked(key, null);
             return old;
         }
-        count(state, 1);
+        counts = counts.plus(state, 1);
         Pending.Builder row = encode(state).setKey(key).setHasResult(hasResult);
-        if (stored != null
-                && header.hasStaging()
-                && !header.getStagingOrBuilder().hasPlan()) {
-            row.setStage(stored.getStage()); // release 0.4 still runs these waves
+        if (stored != null && keepsRelease04Stages.getAsBoolean()) {
+            row.setStage(stored.getStage());
         }
         rows.putUnchecked(key, row.build());
         return old;
-    }
-
-    private void count(TargetState state, int sign) {
-        header.setFailures(header.getFailures() + (state.countsAsFailure() ? sign : 0))
-                .setRemovals(header.getRemovals() + (state.countsAsRemoval() ? sign : 0))
-                .setDisputed(header.getDisputed() + (state.isDisputed() ? sign : 0))
-                .setUrgent(header.getUrgent() + (state.isUrgent() ? sign : 0))
-                .setFetched(header.getFetched()
-                        + (state.call() instanceof CallState.Running open && open.fetched() != null ? sign : 0));
-        if (state.permit().isAwaited() && header.hasStaging()) {
-            var plan = header.getStagingBuilder().getPlanBuilder();
-            plan.setAwaited(plan.getAwaited() + sign);
-        }
     }
 
     /** Returns whether a roll-out of release 0.4 has a target, and has yet to call it. */
@@ -109,12 +151,20 @@ public final class TargetTable {
         return row != null && row.getStage().getExempt();
     }
 
-    public boolean isEdited() {
-        return rows.isEdited();
+    SideTable<?> table() {
+        return rows;
     }
 
-    public Tree writeTo(Tree tree) {
-        return rows.writeTo(tree);
+    void writeTo(Header.Builder header) {
+        header.setFailures(counts.failures)
+                .setRemovals(counts.removals)
+                .setDisputed(counts.disputed)
+                .setUrgent(counts.urgent)
+                .setFetched(counts.fetched);
+    }
+
+    void writeTo(Plan.Builder plan) {
+        plan.setAwaited(counts.awaited);
     }
 
     private static @Nullable TargetState decodeAny(@Nullable Pending row) {
@@ -130,7 +180,7 @@ public final class TargetTable {
                 TargetKeys.path(row.getKey(), row.getPath()),
                 call(row),
                 row.getVacates() ? move.leaving(row.getMovedTo()) : move,
-                CallPermit.valueOf(row.getPermit().name()),
+                PERMITS.get(row.getPermitValue()),
                 row.getSince(),
                 row.getSinceTime(),
                 row.getTakeBack(),
@@ -180,7 +230,7 @@ public final class TargetTable {
                 .setVacates(state.move().vacates())
                 .setMovedTo(state.move().to())
                 .setMovedFrom(state.move().from())
-                .setPermit(Pending.Permit.valueOf(state.permit().name()))
+                .setPermitValue(PERMITS.indexOf(state.permit()))
                 .setSince(state.since())
                 .setSinceTime(state.sinceTime())
                 .setTakeBack(state.rollback())

@@ -3,10 +3,6 @@ package io.revtree.internal.workflow.reconciler.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Invitation;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Load;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Presence;
-import io.revtree.internal.workflow.reconciler.plan.RolloutTarget.Stage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,10 +29,11 @@ final class ModelFleet {
     final Map<String, Map<String, String>> devices = new TreeMap<>();
     final Set<String> off = new TreeSet<>();
     final RolloutState state =
-            new RolloutState(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new PassedTargets(new TreeMap<>()));
-    final Planner planner;
+            new RolloutState(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), RolloutState.Counters.NONE);
+    
     final DeviceOracle oracle;
 
+    private final WaveRules rules;
     private final int rings;
     private final Map<String, Map<String, String>> passed = new HashMap<>();
     private final List<String> called = new ArrayList<>();
@@ -52,11 +49,12 @@ final class ModelFleet {
         passed.putAll(tree);
         previous = Map.copyOf(tree);
         oracle = new DeviceOracle(tree, devices, this::ring, tolerance);
-        planner = new Planner(
-                state,
-                new WaveRules(new WaveSizes(sizes), tolerance, excusesAbsent, "10m"),
-                new RolloutRecord.Start(ByteString.EMPTY, 0),
-                carrier -> passed.put(carrier.path(), device(carrier.path())));
+        rules = new WaveRules(new WaveSizes(sizes), tolerance, excusesAbsent, "10m");
+    }
+
+    /** Returns a planner for the last commit. */
+    Planner planner() {
+        return new Planner(state, rules, commit, new RolloutRecord.Start(ByteString.EMPTY, 0), (target, changes) -> passed.put(target.path(), device(target.path())));
     }
 
     static List<String> hosts(int from, int to) {
@@ -140,20 +138,20 @@ final class ModelFleet {
     private void commit(Runnable edits, boolean restores) {
         previous = Map.copyOf(tree);
         edits.run();
-        state.head = ++commit;
+        commit++;
         oracle.committed(commit, previous);
         List<String> touched = all().stream()
                 .filter(host -> !wanted(host).equals(previous.getOrDefault(host, Map.of())))
                 .toList();
         boolean mends = touched.stream()
-                .map(state.carriers::get)
-                .allMatch(carrier -> carrier != null && carrier.failure() != null);
+                .map(state::target)
+                .allMatch(target -> target != null && target.failure() != null);
         touched.forEach(host -> describe(host, mends, restores));
         follow();
     }
 
     void retry(List<String> hosts) {
-        planner.retry(hosts::contains);
+        planner().retry(hosts::contains);
         repeated.addAll(hosts);
         follow();
     }
@@ -168,7 +166,7 @@ final class ModelFleet {
 
     private void describe(String host, boolean mends, boolean restores) {
         Map<String, String> base = passed.getOrDefault(host, Map.of());
-        RolloutTarget old = state.carriers.get(host);
+        RolloutTarget old = state.target(host);
         List<Change> known = old == null ? List.of() : old.changes();
         List<Change> changes = new ArrayList<>();
         if (base.isEmpty() != wanted(host).isEmpty()) {
@@ -181,7 +179,7 @@ final class ModelFleet {
         });
         Change repetition = Change.ofTarget(Change.Kind.REPETITION, host);
         if (changes.isEmpty()
-                && ((old != null && old.isTouched())
+                && ((old != null && old.isExposed())
                         ? Change.ids(known).contains(repetition.id())
                         : repeated.contains(host))) {
             changes.add(repetition);
@@ -191,34 +189,32 @@ final class ModelFleet {
                 .findFirst()
                 .orElse(change.madeBy(commit, author, restores)));
         Ring ring = rings == 1 ? Ring.UNSET : new Ring(ring(host), "ring");
-        planner.wants(
-                host,
-                new Load(changes, ring, "", old == null ? commit : old.load().since(), ByteString.EMPTY),
-                mends);
+        var pending = new PendingChanges(changes, ring, "", old == null ? commit : old.pending().since(), ByteString.EMPTY);
+        planner().handle(host, new RolloutEvent.Changed(pending, mends));
     }
 
     /** Tells the planner the state of each target, and makes the calls that need no wave. */
     void follow() {
         for (String host : all()) {
-            if (!state.carriers.containsKey(host)
+            if (state.target(host) == null
                     && !repeated.contains(host)
                     && wanted(host).equals(passed.getOrDefault(host, Map.of()))) {
                 continue;
             }
             describe(host, false, false);
-            planner.sighted(host, off.contains(host) ? Presence.ABSENT : Presence.PRESENT, false);
+            planner().handle(host, new RolloutEvent.PresenceKnown(off.contains(host) ? Presence.ABSENT : Presence.PRESENT, false));
             if (needsCall(host)) {
-                planner.lacks(host);
+                planner().handle(host, RolloutEvent.OfDevice.STALE);
             } else if (!has(device(host), REFUSED)) {
-                planner.has(host);
+                planner().handle(host, RolloutEvent.OfDevice.CURRENT);
             }
-            RolloutTarget carrier = state.carriers.get(host);
-            if (carrier != null && carrier.isFree() && !off.contains(host) && needsCall(host)) {
+            RolloutTarget target = state.target(host);
+            if (target != null && target.isFree() && !off.contains(host) && needsCall(host)) {
                 call(host);
             }
         }
-        planner.settle();
-        state.halts.values().forEach(halt -> assertThat(state.batches.keySet()).containsAll(halt.batches()));
+        planner().updateHalts();
+        state.halts().forEach(halt -> assertThat(state.rollouts()).map(RolloutRecord::number).containsAll(halt.rollouts()));
     }
 
     private boolean needsCall(String host) {
@@ -229,13 +225,13 @@ final class ModelFleet {
 
     /** Opens a wave if none is open, and makes up to some of the calls that are allowed. */
     void open(int calls) {
-        if (state.members == 0) {
+        if (!state.hasOpenWave()) {
             oracle.waveEnded();
         }
-        planner.openWave();
+        planner().waves().open();
         follow();
         int left = calls;
-        for (String host : List.copyOf(state.carriers.keySet())) {
+        for (String host : state.targets().stream().map(RolloutTarget::path).toList()) {
             if (mayCall(host) && left-- > 0) {
                 call(host);
             }
@@ -263,15 +259,13 @@ final class ModelFleet {
     }
 
     private boolean mayCall(String host) {
-        RolloutTarget carrier = state.carriers.get(host);
-        if (carrier == null || off.contains(host)) {
+        RolloutTarget target = state.target(host);
+        if (target == null || off.contains(host)) {
             return false;
         }
-        boolean isInvited = carrier.invitation() == Invitation.OPEN
-                || (carrier.invitation() == Invitation.SCARCE && state.seats > 0);
-        return carrier.stage() == Stage.ADMITTED
-                || (needsCall(host)
-                        && (carrier.stage() == Stage.CALLED || (carrier.stage() == Stage.WAITING && isInvited)));
+        WaveStage stage = target.stage();
+        boolean mayRetry = stage.retryPermit() == RetryPermit.UNLIMITED || (stage.retryPermit() == RetryPermit.NEEDS_SLOT && state.hasRetrySlot());
+        return stage instanceof WaveStage.Admitted || (needsCall(host) && (stage instanceof WaveStage.Called || (stage instanceof WaveStage.Waiting && mayRetry)));
     }
 
     private void call(String host) {
@@ -279,12 +273,12 @@ final class ModelFleet {
         devices.put(host, wanted(host));
         repeated.remove(host);
         called.add(host);
-        planner.sighted(host, Presence.PRESENT, false);
-        planner.called(host);
+        planner().handle(host, new RolloutEvent.PresenceKnown(Presence.PRESENT, false));
+        planner().handle(host, RolloutEvent.OfDevice.CALL_BEGAN);
         if (has(device(host), REFUSED)) {
-            planner.refused(host);
+            planner().handle(host, RolloutEvent.OfDevice.CALL_REFUSED);
         } else {
-            planner.applied(host);
+            planner().handle(host, RolloutEvent.OfDevice.CALL_SUCCEEDED);
         }
         if (has(device(host), DEADLY)) {
             off.add(host);
@@ -293,10 +287,10 @@ final class ModelFleet {
 
     /** Lets the time of the wave end, and checks it. */
     void close() {
-        if (state.members > 0) {
-            planner.summon(member -> off.contains(member.path()));
-            planner.timeOut();
-            planner.closeWave(state.targetsToCheck().stream().anyMatch(host -> has(device(host), "!")) ? "ill" : null);
+        if (state.hasOpenWave()) {
+            planner().waves().requestProbes(member -> off.contains(member.path()));
+            planner().waves().timeOut();
+            planner().waves().close(state.targetsToCheck().stream().anyMatch(host -> has(device(host), "!")) ? "ill" : null);
             follow();
         }
     }
@@ -304,7 +298,7 @@ final class ModelFleet {
     /** Runs waves until nothing more happens, and returns the number of calls in each one. */
     List<Integer> run() {
         List<Integer> sizes = new ArrayList<>();
-        while (state.members > 0 || !state.isChoiceCurrent) {
+        while (state.hasOpenWave() || state.needsChoice()) {
             if (sizes.size() > 500) {
                 throw new AssertionError("the waves never end");
             }

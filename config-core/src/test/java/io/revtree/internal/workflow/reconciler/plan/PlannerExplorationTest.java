@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.Rounds;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -113,9 +112,8 @@ class PlannerExplorationTest {
             fleet.switchOn(fleet.off);
             fleet.run();
             assertThat(fleet.behind()).isEmpty();
-            assertThat(List.of(
-                            fleet.state.carriers, fleet.state.halts, fleet.state.batches, fleet.state.proofs.cohorts()))
-                    .allMatch(Map::isEmpty);
+            assertThat(List.of(fleet.state.targets(), fleet.state.halts(), fleet.state.rollouts())).allMatch(List::isEmpty);
+ assertThat(fleet.state.passed().isEmpty()).isTrue();
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + history + ": " + e.getMessage(), e);
         }

@@ -52,7 +52,7 @@ class PlannerTest {
     }
 
     @Test
-    void theCommitsOfAScriptAreOneBatch() {
+    void theCommitsOfAScriptAreOneRollout() {
         ALL.forEach(host -> fleet.set(List.of(host), "a", HARMFUL + host));
         assertThat(fleet.run()).containsExactly(1);
     }
@@ -94,30 +94,28 @@ class PlannerTest {
         fleet = new ModelFleet(20, 1, "3,100%", 0, false);
         fleet.set(ALL, "a", "1");
         fleet.open(0);
-        hosts(0, 3).forEach(fleet.planner::called);
+        hosts(0, 3).forEach(host -> fleet.planner().handle(host, RolloutEvent.OfDevice.CALL_BEGAN));
         for (String host : hosts(0, 3)) {
-            fleet.planner.refused(host);
-            fleet.planner.settle();
+            fleet.planner().handle(host, RolloutEvent.OfDevice.CALL_REFUSED);
+            fleet.planner().updateHalts();
         }
-        assertThat(fleet.state.halts.values()).extracting(Halt::reason).containsExactly("3 targets failed");
+        assertThat(fleet.state.halts()).extracting(Halt::reason).containsExactly("3 targets failed");
     }
 
     @Test
-    void ofTwoSuspectsTheOneGoesFirstThatTakesNoFailedValue() {
+    void ofTwoBlockersTheOneGoesFirstThatTakesNoFailedValue() {
         fleet.commit(() -> {
             fleet.edit(hosts(0, 2), "a", REFUSED);
             fleet.edit(hosts(0, 2), "b", "1/");
         });
-        fleet.planner.hadFailed(
-                "h000",
-                Failure.Cause.CHECK,
-                Failure.Weight.SUSPECT,
-                change -> change.place().equals("b"));
-        fleet.planner.hadFailed(
-                "h001",
-                Failure.Cause.CHECK,
-                Failure.Weight.SUSPECT,
-                change -> change.place().equals("a"));
+        fleet.planner().handle("h000", new RolloutEvent.FailedEarlier(
+                Failure.Cause.CHECK_FAILED,
+                Failure.Handling.BLOCKING,
+                change -> change.place().equals("b")));
+        fleet.planner().handle("h001", new RolloutEvent.FailedEarlier(
+                Failure.Cause.CHECK_FAILED,
+                Failure.Handling.BLOCKING,
+                change -> change.place().equals("a")));
         assertThat(fleet.wave()).containsExactly("h001");
     }
 
@@ -130,7 +128,7 @@ class PlannerTest {
         });
         fleet.run();
         assertThat(fleet.behind()).isEmpty();
-        assertThat(fleet.state.halts).isEmpty();
+        assertThat(fleet.state.halts()).isEmpty();
     }
 
     @Test
@@ -159,7 +157,7 @@ class PlannerTest {
         fleet.open();
         fleet.revert();
         assertThat(fleet.behind()).isEmpty();
-        assertThat(fleet.state.members).isZero();
+        assertThat(fleet.state.hasOpenWave()).isFalse();
     }
 
     @Test
@@ -170,7 +168,7 @@ class PlannerTest {
         fleet.revert();
         fleet.open();
         assertThat(fleet.with(HARMFUL)).isEmpty();
-        assertThat(fleet.state.lastWave).isOne();
+        assertThat(fleet.state.lastWave()).isOne();
     }
 
     @Test
@@ -225,7 +223,7 @@ class PlannerTest {
         fleet.set(ALL, "a", "1");
         fleet.open();
         fleet.set(CANARY, "b", "overrides a");
-        fleet.planner.closeWave("ill");
+        fleet.planner().waves().close("ill");
         fleet.retry(CANARY);
         assertThat(fleet.run()).containsExactly(1, 1, 18);
     }
@@ -255,7 +253,7 @@ class PlannerTest {
     void theHostsOfAFailedOrInterruptedWaveRecoverInGrowingWaves(boolean hasFailed, String correction) {
         openLastWave();
         if (hasFailed) {
-            fleet.planner.closeWave("ill");
+            fleet.planner().waves().close("ill");
         }
         fleet.commit(() -> {
             fleet.edit(ALL, "a", correction);
@@ -271,7 +269,7 @@ class PlannerTest {
         fleet.set(ALL, "a", "1");
         fleet.wave();
         fleet.open();
-        fleet.planner.closeWave("ill");
+        fleet.planner().waves().close("ill");
         fleet.set(hosts(1, 10), "b", "overrides a");
         assertThat(fleet.run()).startsWith(1, 4, 4);
     }
@@ -282,7 +280,7 @@ class PlannerTest {
         fleet.set(ALL, "a", "1");
         fleet.wave();
         fleet.open();
-        fleet.planner.closeWave("ill");
+        fleet.planner().waves().close("ill");
         fleet.commit(() -> {
             fleet.edit(ALL, "a", "2");
             fleet.edit(hosts(1, 10), "b", "overrides a");
@@ -297,7 +295,7 @@ class PlannerTest {
         fleet.set(ALL, "a", "1");
         fleet.open();
         fleet.set(CANARY, "b", "overrides a");
-        fleet.planner.closeWave("ill");
+        fleet.planner().waves().close("ill");
         fleet.run();
         assertThat(fleet.behind()).isEqualTo(hosts(1, 20));
     }
@@ -346,7 +344,7 @@ class PlannerTest {
     }
 
     @Test
-    void theCorrectionsOfAScriptAreOneBatch() {
+    void theCorrectionsOfAScriptAreOneRollout() {
         fleet.commit(() -> {
             fleet.edit(ALL, "a", "1/");
             fleet.edit(hosts(19, 20), "a", HARMFUL);
@@ -382,7 +380,7 @@ class PlannerTest {
         fleet.run();
         fleet.revert();
         assertThat(fleet.run()).isEmpty();
-        fleet.planner.skip(1);
+        fleet.planner().waves().skip(1);
         assertThat(fleet.run()).containsExactly(1, 18);
     }
 
@@ -391,11 +389,11 @@ class PlannerTest {
         fleet.set(ALL, "b", "1");
         fleet.set(ALL, "a", REFUSED);
         fleet.run();
-        fleet.planner.skip(1);
-        assertThat(fleet.state.proofs.counts())
-                .containsKey(Change.of(Change.Kind.FIELD, "b", "b", "1").id())
+        fleet.planner().waves().skip(1);
+        assertThat(fleet.state.passed().counts())
+                .containsKey(ChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "b", "b", "1")))
                 .doesNotContainKey(
-                        Change.of(Change.Kind.FIELD, "a", "a", REFUSED).id());
+                        ChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "a", "a", REFUSED)));
     }
 
     @Test
@@ -437,11 +435,11 @@ class PlannerTest {
         fleet = new ModelFleet(20, 1, "2,100%", 0, false);
         fleet.set(ALL, "a", "1/");
         fleet.open();
-        fleet.planner.closeWave("ill");
+        fleet.planner().waves().close("ill");
         fleet.switchOff(hosts(0, 2));
         fleet.set(hosts(0, 2), "a", "0");
         fleet.switchOn(CANARY);
-        assertThat(fleet.state.halts.values()).flatMap(Halt::targets).containsExactly("h001");
+        assertThat(fleet.state.halts()).flatMap(Halt::targets).containsExactly("h001");
     }
 
     @ParameterizedTest
@@ -460,8 +458,8 @@ class PlannerTest {
     @Test
     void aRestartEndsTheFreedomOfTargets() {
         fleet.set(ALL, "a", "1");
-        ALL.forEach(fleet.planner::free);
-        fleet.planner.restart();
+        ALL.forEach(host -> fleet.planner().handle(host, RolloutEvent.OfAdmin.FREED));
+        fleet.planner().restart();
         assertThat(fleet.run()).containsExactly(1, 1, 18);
     }
 
@@ -471,8 +469,8 @@ class PlannerTest {
         fleet.run();
         fleet.switchOff(CANARY);
         fleet.revert();
-        fleet.planner.restart();
-        assertThat(fleet.state.carriers.values()).singleElement().matches(RolloutTarget::isFree);
+        fleet.planner().restart();
+        assertThat(fleet.state.targets()).singleElement().matches(RolloutTarget::isFree);
     }
 
     @Test
@@ -480,8 +478,8 @@ class PlannerTest {
         fleet.set(CANARY, "a", "1");
         fleet.open();
         fleet.set(CANARY, "b", "2");
-        assertThat(fleet.planner.closeWave(null)).isTrue();
-        assertThat(fleet.state.carriers.values())
+        assertThat(fleet.planner().waves().close(null)).isTrue();
+        assertThat(fleet.state.targets())
                 .flatExtracting(RolloutTarget::changes)
                 .extracting(Change::place)
                 .containsExactly("b");
@@ -491,7 +489,7 @@ class PlannerTest {
     void aWaveWithoutACallHasPassedNothing() {
         fleet.set(ALL, "a", "1");
         fleet.open(0);
-        assertThat(fleet.planner.closeWave(null)).isFalse();
+        assertThat(fleet.planner().waves().close(null)).isFalse();
         assertThat(fleet.run()).containsExactly(1, 1, 18);
     }
 
@@ -499,10 +497,10 @@ class PlannerTest {
     void skippingASoakPassesTheCanaryAndSkippingNothingSaysSo() {
         fleet.set(ALL, "a", "1");
         fleet.open();
-        assertThat(fleet.planner.skip(2)).isFalse();
-        assertThat(fleet.planner.skip(1)).isTrue();
-        assertThat(fleet.state.carriers.keySet()).containsExactlyElementsOf(hosts(1, 20));
-        assertThat(fleet.state.batches.values())
+        assertThat(fleet.planner().waves().skip(2)).isFalse();
+        assertThat(fleet.planner().waves().skip(1)).isTrue();
+        assertThat(fleet.state.targets()).map(RolloutTarget::path).containsExactlyElementsOf(hosts(1, 20));
+        assertThat(fleet.state.rollouts())
                 .flatExtracting(RolloutRecord::waves)
                 .extracting(RolloutRecord.Tally::passed)
                 .containsExactly(1L);
@@ -512,19 +510,19 @@ class PlannerTest {
     void skippingAHaltDoesNotPassACanaryThatHasRefusedTheChange() {
         fleet.set(ALL, "a", REFUSED);
         fleet.run();
-        assertThat(fleet.planner.skip(1)).isTrue();
-        assertThat(fleet.state.halts).isEmpty();
-        assertThat(fleet.state.carriers.get("h000")).matches(canary -> canary.hasFailed(Failure.Cause.REFUSED));
+        assertThat(fleet.planner().waves().skip(1)).isTrue();
+        assertThat(fleet.state.halts()).isEmpty();
+        assertThat(fleet.state.target("h000")).matches(canary -> canary.hasFailed(Failure.Cause.REFUSED));
     }
 
     @Test
     void aRetryDoesNotEndTheStopOfAnAdmin() {
         fleet.set(ALL, "a", "1");
         fleet.wave();
-        fleet.planner.stop(1, "stopped by anna");
-        fleet.planner.retry(host -> true);
+        fleet.planner().stop(1, "stopped by anna");
+        fleet.planner().retry(host -> true);
         assertThat(fleet.run()).isEmpty();
-        fleet.planner.endHalts();
+        fleet.planner().endHalts();
         fleet.run();
         assertThat(fleet.behind()).isEmpty();
     }
@@ -533,15 +531,15 @@ class PlannerTest {
     void theOutputOfAFailedCheckIsForgottenForANewSecret() {
         fleet.set(ALL, "a", HARMFUL);
         fleet.run();
-        fleet.planner.forgetTexts("removed");
-        assertThat(fleet.state.halts.values()).extracting(Halt::error).containsExactly("removed");
+        fleet.planner().redact("removed");
+        assertThat(fleet.state.halts()).extracting(Halt::error).containsExactly("removed");
     }
 
     @Test
     void changesNameNoCommitAfterAResetOfTheBranch() {
         fleet.set(CANARY, "a", "1");
-        fleet.planner.forgetCommits();
-        assertThat(fleet.state.carriers.values())
+        fleet.planner().forgetCommits();
+        assertThat(fleet.state.targets())
                 .flatExtracting(RolloutTarget::changes)
                 .extracting(Change::commit)
                 .containsExactly(0L);
@@ -553,10 +551,9 @@ class PlannerTest {
         fleet.open();
         fleet.set(CANARY, "b", "2");
         fleet.set(CANARY, "c", "3");
-        fleet.planner.sentAlso(
-                "h000", Set.of(Change.of(Change.Kind.FIELD, "b", "b", "2").id()));
-        assertThat(fleet.state.carriers.values())
-                .flatExtracting(RolloutTarget::sent)
+        fleet.planner().handle("h000", new RolloutEvent.AlsoSent( Set.of(Change.of(Change.Kind.FIELD, "b", "b", "2").id())));
+        assertThat(fleet.state.targets())
+                .flatExtracting(target -> target.stage().sent())
                 .extracting(Change::place)
                 .containsExactly("a", "b");
     }

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,12 +39,16 @@ class TargetTableTest {
     private static final List<String> PATHS = List.of("/hosts/a", "/hosts/b", "/links/a", LONG + "1", LONG + "2");
 
     private final Trees trees = Trees.of(Header.getDefaultInstance());
-    private final Header.Builder header = Header.newBuilder();
+    
 
     private Tree treeOf(Pending... rows) {
         return Tree.of(
                 trees.freshContext(),
                 Header.newBuilder().addAllPending(List.of(rows)).build());
+    }
+
+    private static TargetTable tableOf(Tree tree) {
+        return new TargetTable(tree, Header.getDefaultInstance(), () -> false);
     }
 
     private static TargetState due(String path) {
@@ -54,7 +59,7 @@ class TargetTableTest {
     void everyStateIsReadAsItWasPutAndCountedOnce() {
         for (int seed = FIRST_SEED; seed < FIRST_SEED + Rounds.of(160); seed++) {
             Random random = new Random(seed);
-            header.clear().setStaging(Staging.newBuilder().setPlan(Plan.getDefaultInstance()));
+            Header.Builder header = Header.newBuilder();
             Map<String, TargetState> model = new HashMap<>();
             Tree tree = treeOf();
             for (int step = 0; step < 40; step++) {
@@ -62,11 +67,13 @@ class TargetTableTest {
                 TargetState state = randomState(random);
                 TargetState old = state.isApplied() ? model.remove(state.path()) : model.put(state.path(), state);
 
-                TargetTable edited = new TargetTable(tree, header);
+                TargetTable edited = new TargetTable(tree, header.build(), () -> false);
                 assertThat(edited.put(state, state.hasResult())).as(where).isEqualTo(old);
-                tree = edited.writeTo(tree);
+                tree = edited.table().writeTo(tree);
+ edited.writeTo(header);
+ edited.writeTo(header.getStagingBuilder().getPlanBuilder());
 
-                TargetTable read = new TargetTable(tree, header);
+                TargetTable read = tableOf(tree);
                 assertThat(read.all()).as(where).containsExactlyInAnyOrderElementsOf(model.values());
                 assertThat(read.get(state.path())).as(where).isEqualTo(model.get(state.path()));
                 assertThat(read.permit(state.path())).as(where).isEqualTo(state.isApplied() ? null : state.permit());
@@ -76,17 +83,8 @@ class TargetTableTest {
     }
 
     @Test
-    void aReconcilerWithoutWavesGetsNoPlan() {
-        TargetState admitted = due("/hosts/a").after(new TargetEvent.Permitted(CallPermit.ADMITTED));
-
-        new TargetTable(treeOf(), header).put(admitted, false);
-
-        assertThat(header.hasStaging()).isFalse();
-    }
-
-    @Test
     void longPathsWithOneBeginningAreToldApart() {
-        TargetTable table = new TargetTable(treeOf(), header);
+        TargetTable table = tableOf(treeOf());
         PATHS.forEach(path -> table.put(due(path), false));
 
         assertThat(table.paths(LONG + "2", "")).containsExactly(LONG + "2");
@@ -96,24 +94,24 @@ class TargetTableTest {
     @Test
     void onlyRowsThatDifferAreChanges() {
         Tree empty = treeOf();
-        TargetTable first = new TargetTable(empty, header);
+        TargetTable first = tableOf(empty);
         first.put(due("/hosts/a"), false);
         first.put(due("/hosts/b"), false);
-        Tree tree = first.writeTo(empty).hash();
-        TargetTable second = new TargetTable(tree, header);
+        Tree tree = first.table().writeTo(empty).hash();
+        TargetTable second = tableOf(tree);
 
         second.put(due("/hosts/a"), false);
-        assertThat(second.isEdited()).isFalse();
+        assertThat(second.table().isEdited()).isFalse();
 
         second.put(TargetState.applied("/hosts/b"), true);
-        assertThat(second.isEdited()).isTrue();
-        assertThat(changes(new TargetTable(tree, header), second))
+        assertThat(second.table().isEdited()).isTrue();
+        assertThat(changes(tableOf(tree), second))
                 .containsExactly(Arrays.asList(due("/hosts/b"), null));
         assertThat(changes(null, second)).containsExactly(Arrays.asList(null, due("/hosts/a")));
     }
 
     @Test
-    void theWavesOfRelease04KeepTheirMarksUntilThereIsAPlan() {
+    void theWavesOfRelease04KeepTheirMarksUntilTheyAreTakenOver() {
         Stage.Builder taken = Stage.newBuilder().setRollout(7);
         Tree tree = treeOf(
                 Pending.newBuilder().setKey("/hosts/a").setStage(taken).build(),
@@ -121,13 +119,14 @@ class TargetTableTest {
                         .setKey("/hosts/b")
                         .setStage(taken.setCalled(true).setExempt(true))
                         .build());
-        TargetTable table = new TargetTable(tree, header.setStaging(Staging.getDefaultInstance()));
+        AtomicBoolean isOfRelease04 = new AtomicBoolean(true);
+ TargetTable table = new TargetTable(tree, Header.getDefaultInstance(), isOfRelease04::get);
 
         PATHS.forEach(path -> table.put(due(path), false));
         assertThat(PATHS).filteredOn(path -> table.isUncalledIn(7, path)).containsExactly("/hosts/a");
         assertThat(PATHS).filteredOn(table::isExempt).containsExactly("/hosts/b");
 
-        header.getStagingBuilder().setPlan(Plan.getDefaultInstance());
+        isOfRelease04.set(false);
         table.put(due("/hosts/a"), false);
         table.put(TargetState.applied("/hosts/b"), true);
         assertThat(PATHS).noneMatch(path -> table.isUncalledIn(7, path) || table.isExempt(path));

@@ -1,0 +1,96 @@
+package io.revtree.internal.workflow.reconciler.report;
+
+import io.revtree.CommitId;
+import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.workflow.reconciler.device.TargetPresence;
+import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
+import io.revtree.internal.workflow.reconciler.settings.OptionList;
+import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.Rollouts;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The status of a reconciler as a whole, as {@code revtree status} shows it. Thread-safe. */
+public final class StatusReport {
+
+    /** The parts of the status that need a look at each due target. */
+    private record Details(@Nullable Rollouts rollouts, long awaitingAgent, long absent) {}
+
+    private final LedgerView view;
+    private final LedgerRecords records;
+    private final VisibleTargets visible;
+    private volatile @Nullable Details details;
+
+    StatusReport(LedgerView view) {
+        this.view = view;
+        this.records = view.records();
+        this.visible = view.visible();
+    }
+
+    /**
+     * Returns the status.
+     *
+     * @param instance the living holder of the lease; null for none
+     * @param writeProblem why this process cannot write to the store, which may also be why there is no instance; null if it can
+     */
+    public ReconcilerStatus of(@Nullable String instance, @Nullable Instant lastSeen, @Nullable String writeProblem) {
+        LedgerView.Totals totals = view.totals();
+        Details more = details();
+        String options =
+                OptionList.of(records.settings(), records.declaredReads()).toString();
+        // Commits wait for a disputed target, but it shows as drifted.
+        List<TargetState> due =
+                totals.due().stream().filter(row -> !row.isDisputed()).toList();
+        return new ReconcilerStatus(
+                view.name(),
+                records.settings().pattern(),
+                records.settings().branch(),
+                view.hasHead() ? new CommitId(view.head().commit().id()) : null,
+                totals.targets(),
+                due.size(),
+                due.stream().filter(TargetState::hasError).count(),
+                totals.drifted() + totals.due().size() - due.size(),
+                due.stream()
+                        .map(TargetState::sinceTime)
+                        .min(Long::compare)
+                        .map(CommitObject::instant)
+                        .orElse(null),
+                visible.isAll() ? PauseText.forAdmin(view.name(), records) : PauseText.withoutCounts(records.pause()),
+                instance,
+                lastSeen,
+                problem(instance == null && !totals.due().isEmpty() ? writeProblem : null),
+                more.rollouts,
+                records.hasAgents() ? more.awaitingAgent : null,
+                more.absent,
+                visible.isAll() && !options.isEmpty() ? options : null);
+    }
+
+    private Details details() {
+        Details known = details;
+        if (known == null) {
+            List<TargetState> due = view.totals().due();
+            known = new Details(
+                    records.hasWaves() ? view.rollouts().status(due, visible) : null,
+                    due.stream().filter(view::awaitsAgent).count(),
+                    records.hasAgents()
+                            ? records.agents().absent().filter(visible::has).count()
+                            : due.stream()
+                                    .filter(row -> TargetPresence.isAbsent(records, row))
+                                    .count());
+            details = known;
+        }
+        return known;
+    }
+
+    private @Nullable String problem(@Nullable String writeProblem) {
+        if (view.problem() != null) {
+            return view.problem();
+        } else if (records.position().isIncomplete()) {
+            return "a damaged part of the tree may hide targets, and only the others are served; run revtree verify";
+        }
+        return writeProblem == null ? null : "the store takes no writes" + (visible.isAll() ? ": " + writeProblem : "");
+    }
+}
