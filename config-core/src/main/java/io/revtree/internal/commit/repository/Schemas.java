@@ -6,8 +6,10 @@ import static io.revtree.internal.proto.evolution.CombinedSchemas.withOptionsOf;
 import static io.revtree.internal.proto.evolution.CombinedSchemas.withSecretHoldersOf;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import io.revtree.SchemaChange;
 import io.revtree.SchemaMismatchException;
 import io.revtree.internal.check.gate.SchemaPair;
+import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.evolution.CombinedSchemas;
 import io.revtree.internal.proto.evolution.FieldRemoval;
 import io.revtree.internal.proto.evolution.LackedFields;
@@ -409,29 +411,34 @@ public final class Schemas {
         }
         boolean canBeMine = mine.extendsOrEquals(their);
         boolean canBeTheirs = their.extendsOrEquals(mine);
-        if (canBeMine || canBeTheirs) {
-            BlobId base = bases.get(0);
-            UnaryOperator<TreeSchema> withOptions = types ->
-                    withMergedOptions(types, bases.stream().map(this::read).toList(), read(ours), read(theirs));
-            String mineMisses = canBeMine ? SchemaChanges.lostInMerge(mine, read(theirs), read(base)) : null;
-            String theirsMisses = canBeTheirs ? SchemaChanges.lostInMerge(their, read(ours), read(base)) : null;
-            boolean hasNewerRules = their.hasRules() && ours.equals(base);
-            if ("".equals(theirsMisses)
-                    && (SchemaCompatibility.replaces(their, mine) || hasNewerRules || !"".equals(mineMisses))) {
-                return idOf(withOptions.apply(withAnyTypesOf(their, mine)), their, other);
-            }
-            if ("".equals(mineMisses)) {
-                return idOf(withOptions.apply(withAnyTypesOf(mine, their)), mine, one);
-            }
-            throw new SchemaMismatchException("both sides have changed the schema, and the merge would lose "
-                    + (canBeMine ? "theirs: " + mineMisses : "ours: " + theirsMisses)
-                    + "; give one branch a schema with the changes of both first, with revtree schema --schema FILE."
-                    + " Two new fields with one number cannot be merged");
+        if (!canBeMine && !canBeTheirs) {
+            throw new SchemaMismatchException("each of the two schemas has what the other one lacks: ours "
+                    + their.lacks(mine) + ", theirs " + mine.lacks(their)
+                    + "; merge with a program whose schema has both, or store such a schema first, with revtree schema"
+                    + " --schema FILE");
         }
-        throw new SchemaMismatchException("each of the two schemas has what the other one lacks: ours "
-                + their.lacks(mine) + ", theirs " + mine.lacks(their)
-                + "; merge with a program whose schema has both, or store such a schema first, with revtree schema"
-                + " --schema FILE");
+        BlobId base = bases.get(0);
+        List<SchemaChange> lostByMine =
+                canBeMine ? SchemaChanges.lostInMerge(mine, read(theirs), read(base)) : List.of();
+        List<SchemaChange> lostByTheirs =
+                canBeTheirs ? SchemaChanges.lostInMerge(their, read(ours), read(base)) : List.of();
+        boolean isMineComplete = canBeMine && lostByMine.isEmpty();
+        boolean isTheirsComplete = canBeTheirs && lostByTheirs.isEmpty();
+        UnaryOperator<TreeSchema> withOptions =
+                types -> withMergedOptions(types, bases.stream().map(this::read).toList(), read(ours), read(theirs));
+        boolean hasNewerRules = their.hasRules() && ours.equals(base);
+        if (isTheirsComplete && (SchemaCompatibility.replaces(their, mine) || hasNewerRules || !isMineComplete)) {
+            return idOf(withOptions.apply(withAnyTypesOf(their, mine)), their, other);
+        }
+        if (isMineComplete) {
+            return idOf(withOptions.apply(withAnyTypesOf(mine, their)), mine, one);
+        }
+        List<SchemaChange> lost = canBeMine ? lostByMine : lostByTheirs;
+        throw new SchemaMismatchException("both sides have changed the schema, and the merge would lose "
+                + (canBeMine ? "theirs: " : "ours: ")
+                + SchemaProblems.firstOf(lost.stream().map(SchemaChange::text).toList())
+                + "; give one branch a schema with the changes of both first, with revtree schema --schema FILE."
+                + " Two new fields with one number cannot be merged");
     }
 
     /** Returns whether one of two schemas has all that the other has. */

@@ -35,7 +35,7 @@ final class MetadataChanges {
     }
 
     /** Returns the changes of value rules that neither version enforces, at the declarations that both have. */
-    static List<SchemaChange> ofUnenforcedRules(TreeSchema older, TreeSchema newer) {
+    static List<OwnerOptions.Change> ofUnenforcedRules(TreeSchema older, TreeSchema newer) {
         OwnerOptions rules = newer.options.valueRules();
         return older.options
                 .valueRules()
@@ -44,17 +44,21 @@ final class MetadataChanges {
 
     private void addOptions() {
         if (older.hasRules() || newer.hasRules()) {
-            lines.addAll(older.options.changesTo(newer.options, older.types, newer.types));
+            addAll(older.options.changesTo(newer.options, older.types, newer.types));
             older.options
                     .rules()
                     .lostIn(older.types, newer.types)
                     .forEach(rule -> lines.add(new SchemaChange("- " + rule, older.hasRules())));
         } else {
-            lines.addAll(older.options
+            addAll(older.options
                     .withoutValueRules()
                     .changesTo(newer.options.withoutValueRules(), older.types, newer.types));
-            lines.addAll(ofUnenforcedRules(older, newer));
+            addAll(ofUnenforcedRules(older, newer));
         }
+    }
+
+    private void addAll(List<OwnerOptions.Change> changes) {
+        changes.forEach(change -> lines.add(change.line()));
     }
 
     private void addInheritance() {
@@ -67,11 +71,11 @@ final class MetadataChanges {
     }
 
     private void addLostSecretMarks() {
-        older.options.only(OwnerOption.SECRET).lostIn(older.types, newer.types).stream()
+        older.options.only(OwnerOption.SECRET).slotsLostIn(older.types, newer.types).stream()
                 // A message keeps its marks when a migration gives its values to free JSON.
                 .filter(mark -> older.migrations().era() == newer.migrations().era()
-                        || !newer.secretFields().contains(mark.substring(mark.lastIndexOf(' ') + 1)))
-                .forEach(mark -> lines.add(new SchemaChange("- " + mark, true)));
+                        || !newer.secretFields().contains(mark.name()))
+                .forEach(mark -> lines.add(new SchemaChange("- " + mark.text(), true)));
     }
 
     private void addMigrations() {

@@ -14,27 +14,24 @@ import io.revtree.MergePolicy;
 import io.revtree.SchemaChange;
 import io.revtree.internal.proto.descriptor.Annotations;
 import io.revtree.internal.proto.descriptor.SchemaFiles;
-import io.revtree.internal.proto.descriptor.SchemaProblems;
 import io.revtree.internal.proto.descriptor.SchemaWalk;
-import io.revtree.internal.proto.option.OptionChanges;
+import io.revtree.internal.proto.evolution.SchemaDelta.Edit;
+import io.revtree.internal.proto.evolution.SchemaDelta.Kind;
+import io.revtree.internal.proto.option.OptionChange;
+import io.revtree.internal.proto.option.OwnerOptions;
 import io.revtree.internal.proto.schema.TreeSchema;
-import io.revtree.internal.proto.wire.FieldRole;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * List of what a newer version of a schema adds, renames and removes, for people. Fields are matched by number from the
- * root down, and other messages by name. The newer version comes first in the walk, so the lines have its order. Used once.
+ * The list of what a newer version of a schema adds, renames and removes, as {@link SchemaDelta}s. Fields are matched by number from the
+ * root down, and other messages by name. The newer version comes first in the walk, so the list has its order. Used once.
  */
 public final class SchemaChanges extends SchemaWalk {
 
@@ -42,8 +39,7 @@ public final class SchemaChanges extends SchemaWalk {
     private final Map<String, DescriptorProto> after;
     private final Set<String> matchedBefore = new HashSet<>();
     private final Set<String> matchedAfter = new HashSet<>();
-    private final List<SchemaChange> lines = new ArrayList<>();
-    private final OptionChanges options = new OptionChanges(this::add);
+    private final List<SchemaDelta> deltas = new ArrayList<>();
     private final List<String> renamings = new ArrayList<>();
 
     /** The declarations of the older version whose rules are in force. */
@@ -58,18 +54,16 @@ public final class SchemaChanges extends SchemaWalk {
         ruled = older.hasRules() ? older.options.rules().places(older.types).collect(Collectors.toSet()) : Set.of();
     }
 
-    private void add(String line) {
-        lines.add(new SchemaChange(line, false));
-    }
-
     /** Returns a line for each change: {@code +} for an addition, {@code -} for a removal and {@code ~} for the rest. */
     public static List<SchemaChange> between(TreeSchema older, TreeSchema newer) {
-        return compared(older, newer, MetadataChanges.between(older, newer)).lines;
+        List<SchemaChange> lines = new ArrayList<>(MetadataChanges.between(older, newer));
+        compared(older, newer).deltas.forEach(delta -> lines.add(delta.line()));
+        return lines.isEmpty() ? differingFiles(older, newer) : lines;
     }
 
     /** Returns the new and the old name of each renamed field and enum value, for people. */
     public static List<String> renamings(TreeSchema older, TreeSchema newer) {
-        return compared(older, newer, List.of()).renamings;
+        return compared(older, newer).renamings;
     }
 
     /** Returns whether a field or an enum value has another name. */
@@ -84,9 +78,8 @@ public final class SchemaChanges extends SchemaWalk {
         return !changes.renamings.isEmpty();
     }
 
-    private static SchemaChanges compared(TreeSchema older, TreeSchema newer, List<SchemaChange> firstLines) {
+    private static SchemaChanges compared(TreeSchema older, TreeSchema newer) {
         SchemaChanges changes = new SchemaChanges(older, newer);
-        changes.lines.addAll(firstLines);
         changes.walk(newer.root().descriptor(), older.root().descriptor());
         Map<String, Descriptor> types = newer.types.byName();
         older.types.byName().forEach((name, type) -> {
@@ -95,55 +88,64 @@ public final class SchemaChanges extends SchemaWalk {
                 changes.walk(now, type);
             }
         });
-        changes.unmatched(changes.after, changes.matchedAfter, "+");
-        changes.unmatched(changes.before, changes.matchedBefore, "-");
-        changes.files(older, newer);
+        changes.unmatched(changes.after, changes.matchedAfter, Kind.MESSAGE_ADDED, "+");
+        changes.unmatched(changes.before, changes.matchedBefore, Kind.MESSAGE_REMOVED, "-");
+        changes.fileOptions(older, newer);
         return changes;
     }
 
     /**
-     * Returns the first changes that a merge would lose if it kept the schema of only one side, as a text; empty for none.
+     * Returns the changes since a merge base that a merge would lose if it kept the schema of only one side.
      *
-     * <p>Added fields count by name and number. Files and types for an Any do not count, since a merge keeps those of both sides. Nor do
-     * the owner's options, which it takes one by one, except for value rules that none of the three schemas enforces.
+     * <p>Suppose the dropped side has added {@code owner = 20}. Nothing is lost if the kept side has added a field of that name and number
+     * too. If it has added {@code password = 20}, the addition is lost.
      */
-    public static String lostInMerge(TreeSchema kept, TreeSchema dropped, TreeSchema base) {
+    public static List<SchemaChange> lostInMerge(TreeSchema kept, TreeSchema dropped, TreeSchema base) {
+        // A merge takes the owner's options one by one, except for value rules that none of the three schemas enforces.
         boolean mergesRules = kept.hasRules() || dropped.hasRules() || base.hasRules();
-        Function<TreeSchema, Stream<String>> changesOf = side -> {
-            List<SchemaChange> rules = mergesRules ? List.of() : MetadataChanges.ofUnenforcedRules(base, side);
-            return compared(base, side, rules).lines.stream().map(SchemaChange::text);
-        };
-        Set<String> made = changesOf.apply(kept).map(SchemaChanges::essence).collect(Collectors.toSet());
-        return SchemaProblems.firstOf(changesOf
-                .apply(dropped)
-                .filter(line -> !line.matches("(?s)(. file|[+-] message) .*") && !made.contains(essence(line)))
-                .toList());
+        return SchemaDelta.lost(deltas(base, kept, !mergesRules), deltas(base, dropped, !mergesRules));
     }
 
-    private static String essence(String line) {
-        return line.startsWith("+") ? line.split(":", 2)[0] : line;
+    static List<SchemaDelta> deltas(TreeSchema base, TreeSchema side, boolean withUnenforcedRules) {
+        List<SchemaDelta> deltas = new ArrayList<>();
+        if (withUnenforcedRules) {
+            for (OwnerOptions.Change rule : MetadataChanges.ofUnenforcedRules(base, side)) {
+                Edit edit = Edit.of(Kind.VALUE_RULE, rule.declaration(), rule.option(), rule.was(), rule.now());
+                deltas.add(new SchemaDelta(edit, rule.line()));
+            }
+        }
+        deltas.addAll(compared(base, side).deltas);
+        return deltas;
     }
 
-    /** Lists changed options of files. If nothing at all was listed, it names the files that differ otherwise. */
-    private void files(TreeSchema older, TreeSchema newer) {
-        Map<String, FileDescriptorProto> were = new HashMap<>();
-        older.files().getFileList().forEach(file -> were.put(file.getName(), file));
-        List<String> others = new ArrayList<>();
+    private void fileOptions(TreeSchema older, TreeSchema newer) {
+        Map<String, FileDescriptorProto> were = SchemaFiles.byName(older.files());
         for (FileDescriptorProto file : newer.files().getFileList()) {
             FileDescriptorProto was = were.get(file.getName());
-            if (was != null) {
-                options.compare("file " + file.getName(), was.getOptions(), file.getOptions());
+            OptionChange change = was == null ? null : OptionChange.of(was.getOptions(), file.getOptions());
+            if (change != null && !change.isEmpty()) {
+                add(
+                        new Edit(Kind.FILE_OPTIONS, file.getName(), 0, List.of(change)),
+                        text("file " + file.getName(), change));
             }
+        }
+    }
+
+    /** Names the new and the changed files, for two versions that differ in nothing else. */
+    private static List<SchemaChange> differingFiles(TreeSchema older, TreeSchema newer) {
+        Map<String, FileDescriptorProto> were = SchemaFiles.byName(older.files());
+        List<SchemaChange> lines = new ArrayList<>();
+        for (FileDescriptorProto file : newer.files().getFileList()) {
+            FileDescriptorProto was = were.get(file.getName());
             if (was == null) {
-                others.add("+ file " + file.getName());
+                lines.add(new SchemaChange("+ file " + file.getName(), false));
             } else if (!Arrays.equals(canonical(was), canonical(file))) {
-                others.add(
-                        "~ file %s: changed in declarations that no stored value depends on".formatted(file.getName()));
+                lines.add(new SchemaChange(
+                        "~ file " + file.getName() + ": changed in declarations that no stored value depends on",
+                        false));
             }
         }
-        if (lines.isEmpty()) {
-            others.forEach(this::add);
-        }
+        return lines;
     }
 
     private static byte[] canonical(FileDescriptorProto file) {
@@ -151,10 +153,10 @@ public final class SchemaChanges extends SchemaWalk {
                 FileDescriptorSet.newBuilder().addFile(file).build());
     }
 
-    private void unmatched(Map<String, DescriptorProto> all, Set<String> matched, String sign) {
+    private void unmatched(Map<String, DescriptorProto> all, Set<String> matched, Kind kind, String sign) {
         all.forEach((name, message) -> {
             if (!matched.contains(name) && !message.getOptions().getMapEntry()) {
-                add("%s message %s".formatted(sign, name));
+                add(new Edit(kind, name, 0, List.of()), "%s message %s".formatted(sign, name));
             }
         });
     }
@@ -165,91 +167,125 @@ public final class SchemaChanges extends SchemaWalk {
         matchedAfter.add(newer.getFullName());
         if (!older.getFullName().equals(newer.getFullName())
                 && !newer.getOptions().getMapEntry()) {
-            add("~ message %s: is now %s".formatted(older.getFullName(), newer.getFullName()));
+            add(
+                    Edit.of(Kind.RENAMED, older, newer.getFullName()),
+                    "~ message %s: is now %s".formatted(older.getFullName(), newer.getFullName()));
         }
-        String merge = merge(newer, after);
-        if (!merge.equals(merge(older, before))) {
-            add("~ message %s: merges as %s; was %s".formatted(newer.getFullName(), merge, merge(older, before)));
+        String policy = mergePolicy(newer, after);
+        String oldPolicy = mergePolicy(older, before);
+        if (!policy.equals(oldPolicy)) {
+            add(
+                    Edit.of(Kind.MERGE_POLICY, newer, oldPolicy, policy),
+                    "~ message %s: merges as %s; was %s".formatted(newer.getFullName(), policy, oldPolicy));
         }
-        options.compare(
+        addOptions(
+                newer,
                 "message " + newer.getFullName(),
-                older.toProto().getOptions(),
-                newer.toProto().getOptions());
+                OptionChange.of(older.toProto().getOptions(), newer.toProto().getOptions()));
         for (OneofDescriptor oneof : newer.getRealOneofs()) {
             older.getRealOneofs().stream()
                     .filter(was -> was.getName().equals(oneof.getName()))
-                    .forEach(was -> options.compare(
+                    .forEach(was -> addOptions(
+                            oneof,
                             "oneof " + oneof.getFullName(),
-                            was.toProto().getOptions(),
-                            oneof.toProto().getOptions()));
+                            OptionChange.of(
+                                    was.toProto().getOptions(), oneof.toProto().getOptions())));
         }
     }
 
-    @Override
-    protected void onlyInFirst(FieldDescriptor added) {
-        add("+ " + described(added, after));
-    }
-
-    @Override
-    protected void onlyInSecond(FieldDescriptor removed) {
-        add("- " + described(removed, before));
-    }
-
-    private static String merge(Descriptor type, Map<String, DescriptorProto> messages) {
+    private static String mergePolicy(Descriptor type, Map<String, DescriptorProto> messages) {
         DescriptorProto message = messages.get(type.getFullName());
         return String.valueOf(message == null ? MergePolicy.FIELDS : Annotations.policy(Annotations.merge(message)));
     }
 
     @Override
+    protected void onlyInFirst(FieldDescriptor added) {
+        FieldDeclaration declared = FieldDeclaration.of(added, annotated(added, after));
+        // The type is left out, since the two sides may call it differently. A merge refuses contradicting types
+        // anyway.
+        add(Edit.of(Kind.ADDED, added, declared.content()), "+ " + declared.text(added));
+    }
+
+    @Override
+    protected void onlyInSecond(FieldDescriptor removed) {
+        add(
+                Edit.of(Kind.REMOVED, removed),
+                "- " + FieldDeclaration.of(removed, annotated(removed, before)).text(removed));
+    }
+
+    @Override
     protected boolean fields(FieldDescriptor now, FieldDescriptor was) {
-        String old = described(was, before);
-        String described = described(now, after);
         if (!was.getName().equals(now.getName())) {
             renamings.add(now.getName() + " for " + was.getFullName());
-            add("~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
+            add(
+                    Edit.of(Kind.RENAMED, was, now.getName()),
+                    "~ field %s = %s: is now called %s".formatted(was.getFullName(), was.getNumber(), now.getName()));
         }
+        FieldDescriptorProto oldProto = annotated(was, before);
+        FieldDescriptorProto proto = annotated(now, after);
+        FieldDeclaration old = FieldDeclaration.of(was, oldProto);
+        FieldDeclaration declared = FieldDeclaration.of(now, proto);
         boolean isThroughJson = isAcrossRewrite && new FieldPairing.Link(List.of(was), List.of(now)).isThroughJson();
-        if (isThroughJson || !shape(was, before).equals(shape(now, after))) {
+        // A renamed message is listed once, and not with each field that holds it.
+        if (isThroughJson || was.getType() != now.getType() || !old.equalsExceptForType(declared)) {
             // A rule does not hold for an optional field that is unset, nor for a field that is not stored.
             boolean weakens = ruled.contains(was);
-            lines.add(new SchemaChange(
-                    "~ %s; was %s".formatted(described, old.substring(old.indexOf(": ") + 2)), weakens));
+            deltas.add(new SchemaDelta(
+                    Edit.of(Kind.REDECLARED, now, old, declared),
+                    new SchemaChange("~ %s; was %s".formatted(declared.text(now), old.typeText()), weakens)));
         }
-        FieldDescriptorProto declared = proto(was, before);
-        FieldDescriptorProto declaredNow = proto(now, after);
-        if (declared != null && declaredNow != null) {
-            options.compareFields("field %s = %s".formatted(now.getFullName(), now.getNumber()), declared, declaredNow);
+        if (oldProto != null && proto != null) {
+            addOptions(
+                    now,
+                    "field %s = %s".formatted(now.getFullName(), now.getNumber()),
+                    OptionChange.ofField(oldProto, proto));
         }
         return !isThroughJson;
     }
 
     @Override
     protected void enums(EnumDescriptor newer, EnumDescriptor older) {
-        options.compare(
+        addOptions(
+                newer,
                 "enum " + newer.getFullName(),
-                older.toProto().getOptions(),
-                newer.toProto().getOptions());
+                OptionChange.of(older.toProto().getOptions(), newer.toProto().getOptions()));
         for (EnumValueDescriptor value : newer.getValues()) {
             EnumValueDescriptor named = withNameAndNumberOf(value, older);
             EnumValueDescriptor was = named != null ? named : older.findValueByNumber(value.getNumber());
             if (was == null || (named == null && withNameAndNumberOf(was, newer) != null)) {
-                add("+ enum value " + described(value));
+                add(Edit.of(Kind.ADDED, value), "+ enum value " + described(value));
                 continue;
             }
             if (named == null) {
                 renamings.add(value.getName() + " for " + was.getFullName());
-                add("~ enum value %s: is now called %s".formatted(described(was), value.getName()));
+                add(
+                        Edit.of(Kind.RENAMED, was, value.getName()),
+                        "~ enum value %s: is now called %s".formatted(described(was), value.getName()));
             }
-            options.compare(
+            addOptions(
+                    value,
                     "enum value " + described(value),
-                    was.toProto().getOptions(),
-                    value.toProto().getOptions());
+                    OptionChange.of(was.toProto().getOptions(), value.toProto().getOptions()));
         }
         for (EnumValueDescriptor value : older.getValues()) {
             if (newer.findValueByNumber(value.getNumber()) == null) {
-                add("- enum value " + described(value));
+                add(Edit.of(Kind.REMOVED, value), "- enum value " + described(value));
             }
         }
+    }
+
+    private void add(Edit edit, String text) {
+        deltas.add(new SchemaDelta(edit, new SchemaChange(text, false)));
+    }
+
+    private void addOptions(GenericDescriptor element, String described, OptionChange change) {
+        if (!change.isEmpty()) {
+            add(Edit.of(Kind.OPTIONS, element, change), text(described, change));
+        }
+    }
+
+    private static String text(String described, OptionChange change) {
+        return "~ %s: options [%s]; were [%s]".formatted(described, change.now(), change.was());
     }
 
     private static @Nullable EnumValueDescriptor withNameAndNumberOf(EnumValueDescriptor value, EnumDescriptor type) {
@@ -261,66 +297,9 @@ public final class SchemaChanges extends SchemaWalk {
         return "%s.%s = %s".formatted(value.getType().getFullName(), value.getName(), value.getNumber());
     }
 
-    /** Returns the kind, name, number, type and access of a field. */
-    private static String described(FieldDescriptor field, Map<String, DescriptorProto> messages) {
-        FieldDescriptorProto proto = proto(field, messages);
-        List<String> key = proto == null ? null : Annotations.childKey(proto);
-        FieldRole role = role(proto);
-        return "%s %s = %s: %s"
-                .formatted(
-                        key == null ? "field" : field.isRepeated() ? "children" : "child",
-                        field.getFullName(),
-                        field.getNumber(),
-                        label(field)
-                                + type(field)
-                                + (key == null || key.isEmpty() ? "" : " by key " + String.join(",", key))
-                                + (role == FieldRole.OWN ? "" : ", " + role));
-    }
-
-    private static String type(FieldDescriptor field) {
-        if (field.isMapField()) {
-            return "map<%s, %s>"
-                    .formatted(
-                            type(field.getMessageType().findFieldByNumber(1)),
-                            type(field.getMessageType().findFieldByNumber(2)));
-        }
-        return switch (field.getJavaType()) {
-            case MESSAGE -> field.getMessageType().getFullName();
-            case ENUM -> field.getEnumType().getFullName();
-            default -> field.getType().name().toLowerCase(Locale.ROOT);
-        };
-    }
-
-    /** Returns how many values a field can have, as a word before its type; empty for one that is always there. */
-    private static String label(FieldDescriptor field) {
-        if (field.isMapField()) {
-            return "";
-        }
-        if (field.isRepeated()) {
-            return "repeated ";
-        }
-        if (field.isRequired()) {
-            return "required ";
-        }
-        if (field.getRealContainingOneof() != null) {
-            return "oneof ";
-        }
-        return field.hasPresence() && field.getJavaType() != FieldDescriptor.JavaType.MESSAGE ? "optional " : "";
-    }
-
-    private static FieldRole role(@Nullable FieldDescriptorProto proto) {
-        FieldRole role = proto == null ? null : Annotations.role(Annotations.access(proto));
-        return role == null ? FieldRole.OWN : role;
-    }
-
-    /** Returns what is to be the same in both versions of a field, apart from its name and the names of types. */
-    private static List<Object> shape(FieldDescriptor field, Map<String, DescriptorProto> messages) {
-        FieldDescriptorProto proto = proto(field, messages);
-        List<String> key = proto == null ? null : Annotations.childKey(proto);
-        return List.of(field.getType(), label(field), field.isMapField(), key == null ? "" : key, role(proto));
-    }
-
-    private static @Nullable FieldDescriptorProto proto(FieldDescriptor field, Map<String, DescriptorProto> messages) {
+    /** Returns a field with the annotations that a program has declared in code. */
+    private static @Nullable FieldDescriptorProto annotated(
+            FieldDescriptor field, Map<String, DescriptorProto> messages) {
         DescriptorProto message = messages.get(field.getContainingType().getFullName());
         return message == null
                 ? null

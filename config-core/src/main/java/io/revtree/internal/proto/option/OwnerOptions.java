@@ -42,6 +42,11 @@ public final class OwnerOptions {
         private static final Comparator<Slot> ORDER =
                 Comparator.comparing(Slot::option).thenComparing(Slot::name);
 
+        /** Returns the slot for people: {@code secret of pkg.User.password}. */
+        public String text() {
+            return option.label() + " of " + name;
+        }
+
         @Nullable
         GenericDescriptor in(SchemaTypes types) {
             return switch (option.target) {
@@ -52,6 +57,15 @@ public final class OwnerOptions {
             };
         }
     }
+
+    /**
+     * An option that has another value in a newer version of a schema.
+     *
+     * @param declaration the place of the option, in the newer version
+     * @param line the change for people
+     */
+    public record Change(
+            OwnerOption option, GenericDescriptor declaration, String was, String now, SchemaChange line) {}
 
     /** No option is stated. */
     public static final OwnerOptions NONE = new OwnerOptions(Map.of());
@@ -278,11 +292,16 @@ public final class OwnerOptions {
         return carried(from, to, lost -> {});
     }
 
-    /** Returns the set options that have no place in another version of their types, or do not fit it, for people. */
+    /** Returns the set options that have no place in another version of their types, or do not fit it. */
+    public Set<Slot> slotsLostIn(SchemaTypes from, SchemaTypes to) {
+        Set<Slot> lost = new LinkedHashSet<>();
+        OwnerOptions unused = carried(from, to, lost::add);
+        return lost;
+    }
+
+    /** Returns the same for people. */
     public List<String> lostIn(SchemaTypes from, SchemaTypes to) {
-        Set<String> lost = new LinkedHashSet<>();
-        OwnerOptions unused = carried(from, to, place -> lost.add(place.option().label() + " of " + place.name()));
-        return List.copyOf(lost);
+        return slotsLostIn(from, to).stream().map(Slot::text).distinct().toList();
     }
 
     /**
@@ -395,20 +414,20 @@ public final class OwnerOptions {
     }
 
     /** Returns the values that the options of a newer version of the types change. A rule that was off is never weakened. */
-    public List<SchemaChange> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
+    public List<Change> changesTo(OwnerOptions newer, SchemaTypes types, SchemaTypes newerTypes) {
         OwnerOptions before = canonical(types).carried(types, newerTypes);
         OwnerOptions after = newer.canonical(newerTypes);
-        List<SchemaChange> changes = new ArrayList<>();
+        List<Change> changes = new ArrayList<>();
         for (Slot place : before.overlaidBy(after).values.keySet()) {
             OwnerOption option = place.option();
-            if (!before.get(place).equals(after.get(place))) {
-                String text = option.change(
-                        Objects.requireNonNull(place.in(newerTypes)),
-                        option.shown(before.get(place), types),
-                        option.shown(after.get(place), newerTypes));
+            String was = before.get(place);
+            String now = after.get(place);
+            if (!was.equals(now)) {
+                GenericDescriptor declaration = Objects.requireNonNull(place.in(newerTypes));
+                String text = option.change(declaration, option.shown(was, types), option.shown(now, newerTypes));
                 boolean wasInForce = !option.isValueRule() || has(OwnerOption.RULES);
-                changes.add(new SchemaChange(
-                        text, wasInForce && option.weakens(before.get(place), after.get(place), newerTypes)));
+                SchemaChange line = new SchemaChange(text, wasInForce && option.weakens(was, now, newerTypes));
+                changes.add(new Change(option, declaration, was, now, line));
             }
         }
         return changes;

@@ -8,37 +8,28 @@ import com.google.protobuf.UnknownFieldSet;
 import io.revtree.internal.proto.descriptor.AnyTypes;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
- * Describes changed options of a declaration, for people. A stored schema has custom options without their
- * declarations, so they are shown by number.
+ * The options of a declaration in two versions of a schema, in protobuf's text format. A stored schema has custom options without their
+ * declarations, so they appear by number.
  */
-public final class OptionChanges {
+public record OptionChange(String was, String now) {
 
     /** Revtree's annotations, which {@code SchemaChanges} describes in words, and the option of {@link AnyTypes}. */
     private static final List<Integer> OWN_OPTIONS = List.of(7761772, 7761773, 7761774, 7761775);
 
-    private final Consumer<String> lines;
-
-    public OptionChanges(Consumer<String> lines) {
-        this.lines = lines;
+    /** Compares two messages of options, such as {@code EnumOptions}. */
+    public static OptionChange of(Message was, Message now) {
+        return new OptionChange(text(was), text(now));
     }
 
-    /** Adds a line if the options of a declaration differ. */
-    public void compare(String declaration, Message was, Message now) {
-        compare(declaration, text(was), text(now));
+    /** Compares the options of a field. Its default and its JSON name are written as options too. */
+    public static OptionChange ofField(FieldDescriptorProto was, FieldDescriptorProto now) {
+        return new OptionChange(fieldText(was), fieldText(now));
     }
 
-    /** Adds a line if the options of a field differ. Its default and its JSON name are written as options too. */
-    public void compareFields(String declaration, FieldDescriptorProto was, FieldDescriptorProto now) {
-        compare(declaration, fieldText(was), fieldText(now));
-    }
-
-    private void compare(String declaration, String was, String now) {
-        if (!was.equals(now)) {
-            lines.accept("~ %s: options [%s]; were [%s]".formatted(declaration, now, was));
-        }
+    public boolean isEmpty() {
+        return was.equals(now);
     }
 
     private static String fieldText(FieldDescriptorProto field) {
