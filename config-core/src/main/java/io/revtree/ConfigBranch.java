@@ -950,7 +950,7 @@ public class ConfigBranch extends TreeEditor {
 
     /** Returns the stored schema that has a type, or else that of the next commit. */
     final TreeSchema schemaDeclaring(Descriptor type) {
-        return repository.schemas().declaring(type, branch.head().commit().schema());
+        return repository.programSchema().declaring(type, branch.head().commit().schema());
     }
 
     private ConfigSnapshot snapshot(BranchHead head) {

@@ -175,7 +175,8 @@ class WaysToMergeTest {
         FieldDescriptor rules = site.findFieldByName("rules");
 
         Repository repository = new TreeOpener(store, TreeSettings.standard()).load(program.tree());
-        var effective = repository.schemas().effective(repository.find("main").schema());
+        var effective =
+                repository.programSchema().effective(repository.find("main").schema());
 
         assertThat(effective.isDeepMerge()).isTrue();
         assertThat(effective.mergeKey(rules)).isEqualTo("title");

@@ -68,7 +68,7 @@ public final class BranchMerge implements CommitAttempt {
         if (!repository
                 .conversions()
                 .rewrites(from.schema(), into.head().commit().schema())) {
-            repository.schemas().checkReadable(from.schema());
+            repository.programSchema().checkReadable(from.schema());
         }
         this.theirs = repository.tree(from);
     }
@@ -106,8 +106,8 @@ public final class BranchMerge implements CommitAttempt {
             return new BranchUpdate.Change(head.tree());
         }
         BlobId schema = repository
-                .schemas()
-                .merged(bases.stream().map(CommitObject::schema).toList(), ours.schema(), from.schema());
+                .schemaMerge()
+                .of(bases.stream().map(CommitObject::schema).toList(), ours.schema(), from.schema());
         Conversions conversions = repository.conversions();
         Tree ourTree = conversions.typed(
                 head.tree(),

@@ -6,7 +6,6 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.graph.MergeBases;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.tree.diff.NodeChange;
 import io.revtree.internal.tree.diff.TreeDiff;
 import io.revtree.internal.tree.path.Tree;
@@ -62,8 +61,10 @@ record CatchUp(Repository repository, CommitObject upstream, List<CommitObject> 
 
     /** Returns whether merging a later schema back would change nothing. A merge does not always keep the id of the schema that it takes. */
     private boolean isUnchanged(BlobId earlier, BlobId later) {
-        Schemas schemas = repository.schemas();
         return later.equals(earlier)
-                || schemas.merged(List.of(earlier), earlier, later).equals(schemas.next(earlier));
+                || repository
+                        .schemaMerge()
+                        .of(List.of(earlier), earlier, later)
+                        .equals(repository.programSchema().next(earlier));
     }
 }

@@ -147,8 +147,8 @@ final class Drafter {
         BlobId own = base.commit().schema();
         BlobId brought = brought(update, own);
         // Any commit of a program stores the additions of its schema, which the author has not asked for.
-        boolean changesSchema =
-                !brought.equals(own) && !brought.equals(repository.schemas().next(own));
+        boolean changesSchema = !brought.equals(own)
+                && !brought.equals(repository.programSchema().next(own));
 
         // The stored schema can have children that the program's lacks, and that a merge changes.
         Tree after = update.tree().hash();
@@ -196,7 +196,7 @@ final class Drafter {
     /** Returns the schema that an update brings to a head with another one. */
     private BlobId brought(BranchUpdate update, BlobId head) {
         return update instanceof BranchUpdate.Upgrade upgrade
-                ? repository.schemas().upgraded(head, upgrade.newer())
+                ? repository.programSchema().upgraded(head, upgrade.newer())
                 : update.schemaOr(head);
     }
 
@@ -290,11 +290,11 @@ final class Drafter {
 
     /** Refuses edits that lose values because the program's types differ from the stored ones. */
     private void checkProgram(BranchHead base, BranchUpdate update, NextState next) {
-        LackedFields unstored = repository.schemas().unstoredIn(next.schema());
+        LackedFields unstored = repository.programSchema().fitTo(next.schema()).unstored();
         if (!unstored.isEmpty()) {
             UnstoredFieldCheck.refuseValues(unstored, start(base, update, next.tree(), next.schema()), next.tree());
         }
-        if (repository.schemas().joinsFieldsOf(base.commit().schema())) {
+        if (repository.programSchema().fitTo(base.commit().schema()).joinsFields()) {
             OneofCheck.checkEdited(start(base, update, next.tree(), next.schema()), next.tree());
         }
     }
@@ -340,15 +340,15 @@ final class Drafter {
         if (update instanceof BranchUpdate.Merge merge) {
             schema = Objects.requireNonNullElseGet(
                     merge.schema(),
-                    () -> repository.schemas().next(merge.merged().schema()));
+                    () -> repository.programSchema().next(merge.merged().schema()));
         } else if (update instanceof BranchUpdate.DeadlineEnd) {
-            schema = repository.schemas().next(parent.schema());
+            schema = repository.programSchema().next(parent.schema());
         } else {
             BlobId upgraded = brought(update, parent.schema());
             if (tree.id().equals(base.tree().id()) && upgraded.equals(parent.schema())) {
                 return new NextState(base.tree(), upgraded, false, List.of());
             }
-            schema = repository.schemas().next(upgraded);
+            schema = repository.programSchema().next(upgraded);
         }
         if (!schema.equals(parent.schema())) {
             repository.checkFormatForNew(schema);

@@ -114,7 +114,7 @@ final class HeadReader implements BranchListener {
             return new BranchHead(value, head, known.commit(), known.tree(), known.skipChain());
         }
         CommitObject commit = repository.commits().read(head.commit());
-        repository.schemas().next(commit.schema()); // refuses a branch whose schema contradicts the program's
+        repository.programSchema().next(commit.schema()); // refuses a branch whose schema contradicts the program's
         repository.checkFormatForStored(commit.schema());
         return new BranchHead(value, head, commit, repository.load(commit), SkipChain.of(commit));
     }

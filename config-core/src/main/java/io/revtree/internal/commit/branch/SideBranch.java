@@ -234,7 +234,7 @@ public final class SideBranch<S> {
     private BranchUpdate update(BranchHead head, UnaryOperator<S> change, BooleanSupplier dropsHistory) {
         S state = change.apply(decode.apply(head.tree()));
         Tree tree = encode.apply(state, head.tree());
-        BlobId linked = repository().schemas().next(head.commit().schema());
+        BlobId linked = repository().programSchema().next(head.commit().schema());
         BlobId needed = repository().schemas().requiring(linked, features.apply(state));
         if (!needed.equals(linked)) {
             return new BranchUpdate.Restart(tree, needed);

@@ -67,6 +67,8 @@ public final class Repository {
     private final HistoryCutsRef cutsRef;
     private final Commits commits;
     private final Schemas schemas;
+    private final ProgramSchema programSchema;
+    private final SchemaMerge schemaMerge;
     private final Conversions conversions;
     private final RefLifecycle refs;
     private final Checks checks;
@@ -98,13 +100,15 @@ public final class Repository {
         this.store = store;
         this.settings = settings;
         this.schemas = new Schemas(reader, schema, schemaObject, isOwnSchema);
+        this.programSchema = new ProgramSchema(schemas);
+        this.schemaMerge = new SchemaMerge(schemas, programSchema);
         this.context = new TreeContext(
                         schema.root(),
                         reader,
                         meta.rules(),
                         settings.indexBytesMax(),
-                        isOwnSchema ? schemas::beyondProgram : null)
-                .inEra(schemas::programEra);
+                        isOwnSchema ? programSchema::beyondProgram : null)
+                .inEra(programSchema::era);
         this.contexts = new TreeContexts(schemas, context);
         this.cutsRef = new HistoryCutsRef(store, reader);
         this.commits = new Commits(store, reader, cutsRef);
@@ -421,8 +425,8 @@ public final class Repository {
      * @param heads stored commits whose history tells which secrets were only sealed anew
      */
     public SecretMerge merger(BlobId schema, CommitKeys keys, CommitObject... heads) {
-        MergeSettings ways = new MergeSettings(settings.mergePolicy(), schemas.effective(schema));
-        TreeSecrets found = secrets.of(schemas.next(schema));
+        MergeSettings ways = new MergeSettings(settings.mergePolicy(), programSchema.effective(schema));
+        TreeSecrets found = secrets.of(programSchema.next(schema));
         return new SecretMerge(ways, found, keys, found == null ? List::of : new ResealingSearch(this, List.of(heads)));
     }
 
@@ -446,7 +450,7 @@ public final class Repository {
 
     /** Returns the filter that seals the edits of a commit whose parent links a schema; null if there are no secrets. */
     public @Nullable EditSealer sealer(BlobId schema, Sealing sealing) {
-        TreeSecrets found = secrets.of(schemas.next(schema));
+        TreeSecrets found = secrets.of(programSchema.next(schema));
         return found == null ? null : new EditSealer(found, sealing);
     }
 
@@ -457,7 +461,7 @@ public final class Repository {
 
     /** Returns the changes that a preview shows for a commit whose parent links a schema. */
     public List<ConfigChange> previewed(BlobId schema, Tree before, Tree after) {
-        return secrets.changesWithoutPlain(schemas.next(schema), before, after);
+        return secrets.changesWithoutPlain(programSchema.next(schema), before, after);
     }
 
     /** Returns the context for the schema with which the tree was opened. */
@@ -502,6 +506,14 @@ public final class Repository {
 
     public Schemas schemas() {
         return schemas;
+    }
+
+    public ProgramSchema programSchema() {
+        return programSchema;
+    }
+
+    public SchemaMerge schemaMerge() {
+        return schemaMerge;
     }
 
     public Conversions conversions() {

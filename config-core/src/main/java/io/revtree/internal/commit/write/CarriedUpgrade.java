@@ -30,7 +30,7 @@ public final class CarriedUpgrade {
         this.branch = branch;
         this.older = base.schema();
         this.newer = newer;
-        this.schema = repository.schemas().next(repository.schemas().upgraded(older, newer));
+        this.schema = repository.programSchema().next(repository.programSchema().upgraded(older, newer));
         this.landed = landed;
     }
 

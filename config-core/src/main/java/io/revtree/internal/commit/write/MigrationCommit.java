@@ -204,7 +204,7 @@ public final class MigrationCommit implements PreparedCommit {
             this.decision = planner.plan(stored, () -> new HistorySearch(repository).migratedSchemas(head));
             this.plan = decision.migration();
             TreeSchema named = plan.result().withMigrationNames(decision.names());
-            this.schema = named == stored ? older : schemas.next(schemas.idOf(named));
+            this.schema = named == stored ? older : repository.programSchema().next(schemas.idOf(named));
             if (!schema.equals(older)) {
                 repository.checkFormatForNew(schema);
             }

@@ -142,6 +142,6 @@ public final class TransactionConditions {
     }
 
     private BlobId schemaAfter(CommitObject parent) {
-        return repository.schemas().next(parent.schema());
+        return repository.programSchema().next(parent.schema());
     }
 }

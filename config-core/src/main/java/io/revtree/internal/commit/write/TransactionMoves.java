@@ -105,7 +105,7 @@ public final class TransactionMoves {
     /** Returns a tree that is near the branch's head, as the rules of the next commit see it. */
     private RuledState ruled(Tree tree) {
         BranchHead head = branch.head();
-        BlobId schema = repository.schemas().next(head.commit().schema());
+        BlobId schema = repository.programSchema().next(head.commit().schema());
         return repository.checks().rules().state(schema, tree, head.tree(), branch.name());
     }
 }

@@ -150,7 +150,8 @@ public final class FolderCommit implements PreparedApply {
         BlobId schema = head.commit().schema();
         if (files == null || files.tree().context() != head.tree().context() || !schema.equals(schemaOfFiles)) {
             FileTree given = FileTree.of(folder, head.tree(), progress);
-            TreeSecrets secrets = repository.secrets().of(repository.schemas().next(schema));
+            TreeSecrets secrets =
+                    repository.secrets().of(repository.programSchema().next(schema));
             files = secrets == null ? given : given.with(FileSecrets.admit(secrets, given.tree(), head.tree()));
             schemaOfFiles = schema;
         }

@@ -101,8 +101,10 @@ final class FolderMerge {
         this.files = renewed;
         this.formerTexts = contents.links(given.tree(), files);
 
-        DeepContent content = new DeepContent(
-                repository.schemas().read(repository.schemas().next(schema)).deepTypes());
+        DeepContent content = new DeepContent(repository
+                .schemas()
+                .read(repository.programSchema().next(schema))
+                .deepTypes());
         this.candidates = bases.stream()
                 .map(base -> new FolderSides(tree, base, given.with(files), options, content, this::isInOtherFolder))
                 .toList();
@@ -136,8 +138,9 @@ final class FolderMerge {
 
     /** Merges, and returns the hashed result. */
     Tree merge(Function<Conflict, MergeChoice> decide) {
-        TreeSecrets secrets =
-                repository.secrets().of(repository.schemas().next(head.commit().schema()));
+        TreeSecrets secrets = repository
+                .secrets()
+                .of(repository.programSchema().next(head.commit().schema()));
         if (secrets != null) {
             FileSecrets.refuseRetired(
                     secrets,

@@ -17,8 +17,8 @@ import io.revtree.internal.commit.branch.Draft;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.refs.StoreMeta;
+import io.revtree.internal.commit.repository.ProgramSchema;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.history.index.HistoryIndex;
 import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.internal.workflow.records.RecordIds;
@@ -109,10 +109,10 @@ final class Recorder implements DeadlineGuard {
 
     /** Returns a merge as a commit with one parent, so that the merged commits count as merged only once it is confirmed. */
     private BranchUpdate withOneParent(Branch branch, BranchHead head, BranchUpdate update) {
-        Schemas schemas = repository.schemas();
+        ProgramSchema program = repository.programSchema();
         BlobId schema = head.commit().schema();
         if (update instanceof BranchUpdate.Upgrade
-                || !schemas.next(update.schemaOr(schema)).equals(schemas.next(schema))) {
+                || !program.next(update.schemaOr(schema)).equals(program.next(schema))) {
             throw new DeadlineException(
                     FaultKind.INVALID,
                     "this commit changes the schema of branch '" + branch.name()

@@ -241,12 +241,12 @@ public final class CommitState {
 
     /** Returns the schema of this program's next commit. The types of an older program still have the fields that it lacks. */
     public TreeSchema nextSchema() {
-        return repository.schemas().effective(commit.schema());
+        return repository.programSchema().effective(commit.schema());
     }
 
     /** Returns the fields of this commit's schema that a driver in this program cannot read. */
     public LackedFields unknownToProgram() {
-        return repository.schemas().unknownIn(commit.schema());
+        return repository.programSchema().fitTo(commit.schema()).unknown();
     }
 
     public int era() {

@@ -10,8 +10,8 @@ import io.revtree.SchemaMismatchException;
 import io.revtree.SecretException;
 import io.revtree.internal.check.secrets.DriverSecrets;
 import io.revtree.internal.check.secrets.InheritedSecrets;
+import io.revtree.internal.commit.repository.ProgramFit;
 import io.revtree.internal.commit.repository.Repository;
-import io.revtree.internal.commit.repository.Schemas;
 import io.revtree.internal.proto.evolution.LackedFields;
 import io.revtree.internal.tree.diff.DetachedNode;
 import io.revtree.internal.tree.node.NodeSet;
@@ -26,7 +26,6 @@ import io.revtree.internal.workflow.reconciler.input.TargetInput;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.ReaderIndex;
-import io.revtree.store.BlobId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -272,10 +271,9 @@ public final class Assignment {
      */
     private void refuseMisread(Supplier<Read> read) {
         if (!isForAgent) {
-            Schemas schemas = context.repository().schemas();
-            BlobId stored = state.commit().schema();
-            refuse(read, schemas.droppedFrom(stored), "a migration has dropped", "without the field");
-            refuse(read, schemas.renumberedIn(stored), "has another number in the stored schema", "with that number");
+            ProgramFit fit = context.repository().programSchema().fitTo(state.commit().schema());
+            refuse(read, fit.dropped(), "a migration has dropped", "without the field");
+            refuse(read, fit.renumbered(), "has another number in the stored schema", "with that number");
         }
     }
 
