@@ -65,6 +65,9 @@ class ProposalStatusTest {
         assertThat(recorded.status()).isEqualTo(Status.TAKEN_BACK);
         assertThat(recorded.state()).isEqualTo(Proposal.State.LANDED);
         assertThat(recorded.reason()).isNull();
+        assertThat(requireNonNull(root.proposalRecords().find(1)).getReason())
+                .as("the stored form, by which records of earlier releases are recognized")
+                .isEqualTo("taken back");
     }
 
     @Test

@@ -24,8 +24,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * through the commits of its node, also where elements had other positions. Used once.
  */
 final class FieldUndoing implements UndoEdits {
-
-    /** The mark of an undo of a value, and that of {@link UndoHistory}. */
-    private static final Pattern MARK = Pattern.compile("^Undoes ([0-9a-f]{64}) (?:in|at) ", Pattern.MULTILINE);
 
     /**
      * A commit that changed the value.
@@ -106,7 +101,7 @@ final class FieldUndoing implements UndoEdits {
                         ? "undo " + field + " of "
                                 + Undoing.named(root, change.commit, head.canonicalPath(path)::equals)
                         : message)
-                + "\n\nUndoes " + change.commit.id() + " in " + place.path() + " of " + head.canonicalPath(path));
+                + "\n\n" + UndoTrailer.ofValue(change.commit.id().toString(), place.path(), head.canonicalPath(path)));
         undone = change.commit;
     }
 
@@ -114,13 +109,13 @@ final class FieldUndoing implements UndoEdits {
     private Change newestNotUndone(Iterator<Commit> log) {
         for (int i = 0; ; i++) {
             Change change = change(i, log);
-            Matcher mark = MARK.matcher(change.commit.message());
-            if (!mark.find()) {
+            String undoneId = UndoTrailer.undoneCommit(change.commit.message());
+            if (undoneId == null) {
                 return change;
             }
             int target = i + 1;
             while (has(target, log)
-                    && !change(target, log).commit.id().toString().equals(mark.group(1))) {
+                    && !change(target, log).commit.id().toString().equals(undoneId)) {
                 target++;
             }
             if (!has(target, log) || !undoesAll(change, change(target, log))) {
@@ -130,13 +125,12 @@ final class FieldUndoing implements UndoEdits {
         }
     }
 
-    /** Returns whether an undo has left the value as it was before a change. If it has sealed old secrets anew, only its mark tells. */
+    /** Returns whether an undo has left the value as it was before a change. If it has sealed old secrets anew, only its trailer tells. */
     private static boolean undoesAll(Change undo, Change undone) {
         String left = undo.after.toString();
-        String mark = "Undoes " + undone.commit.id();
         boolean hasSecret = left.contains(SealedText.PREFIX) || left.contains(SealedText.PREFIX_BASE64);
-        boolean isWhole = Stream.of(" at ", " in " + undo.after.path() + " of ")
-                .anyMatch(place -> undo.commit.message().contains(mark + place));
+        boolean isWhole =
+                UndoTrailer.covers(undo.commit.message(), undone.commit.id().toString(), undo.after.path());
         return isEqual(undone.before, undo.after) || (hasSecret && isWhole);
     }
 

@@ -7,17 +7,13 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commits that {@code undo} can take back at one place, newest first. An undo notes in its message which commit it
+ * The commits that {@code undo} can take back at one place, newest first. An undo notes in its {@link UndoTrailer} which commit it
  * took back and where. An undo is never taken back itself, also that of a neighbour in a list without keys. Used once.
  */
 final class UndoHistory {
-
-    private static final Pattern MARK = Pattern.compile("^Undoes ([0-9a-f]{64}) at (/.*)$", Pattern.MULTILINE);
 
     private final ConfigPath place;
     private final Iterator<Commit> log;
@@ -33,11 +29,6 @@ final class UndoHistory {
         this.log = log;
     }
 
-    /** Returns the line by which the message of an undo tells later ones what is undone. */
-    static String mark(Commit undone, ConfigPath place) {
-        return "Undoes " + undone.id() + " at " + place;
-    }
-
     /** Returns the next commit that is not undone at the whole place; null if there is none. */
     @Nullable
     Commit next() {
@@ -49,15 +40,14 @@ final class UndoHistory {
                 skippedTo = null;
                 continue;
             }
-            Matcher mark = MARK.matcher(commit.message());
-            ConfigPath at = mark.find() ? ConfigPath.parse(mark.group(2)) : null;
-            if (at != null && place.startsWith(at)) {
-                skippedTo = skippedTo == null ? mark.group(1) : skippedTo;
-            } else if (at != null && at.startsWith(place)) {
+            UndoTrailer.UndonePlace undone = UndoTrailer.undonePlace(commit.message());
+            if (undone != null && place.startsWith(undone.place())) {
+                skippedTo = skippedTo == null ? undone.commit() : skippedTo;
+            } else if (undone != null && undone.place().startsWith(place)) {
                 undoneBelow
-                        .computeIfAbsent(mark.group(1), id -> new ArrayList<>())
-                        .add(at);
-            } else if (at == null && skippedTo == null) {
+                        .computeIfAbsent(undone.commit(), id -> new ArrayList<>())
+                        .add(undone.place());
+            } else if (undone == null && skippedTo == null) {
                 return commit;
             }
         }

@@ -73,7 +73,7 @@ final class Undoing implements UndoEdits {
                 if (!transaction.revision("/", -1).equals(head.revision("/", -1))) {
                     Predicate<ConfigPath> isUndone = changed -> changed.startsWith(place) && !history.leavesOutAPart();
                     transaction.message((message == null ? "undo " + named(root, next, isUndone) : message) + "\n\n"
-                            + UndoHistory.mark(next, place));
+                            + UndoTrailer.ofPlace(next.id().toString(), place));
                     undone = next;
                     return;
                 }
