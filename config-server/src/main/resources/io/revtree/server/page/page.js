@@ -56,14 +56,15 @@ const SLOW_MILLIS = 400;
 /** The time for which live updates of a view rely on the rights that it has read. */
 const RIGHTS_MILLIS = 10_000;
 
-const AWAY = 'This may be out of date';
-
 /** @type {Caller | null} */
 let caller = null;
 let callerReadAt = 0;
 let turn = 0;
 let isLoading = false;
 let notice = '';
+
+/** Whether the notice is about a failed update, so that the next successful one removes it. */
+let isNoticeOfOutage = false;
 
 /** Whether the server or its store has failed the last load of a view. */
 let isUnreadable = false;
@@ -119,8 +120,9 @@ const page = {
 };
 
 /** @param {string} text */
-function tell(text) {
+function tell(text, isOfOutage = false) {
   notice = text;
+  isNoticeOfOutage = isOfOutage;
   draw();
 }
 
@@ -173,7 +175,11 @@ async function show({isUpdate = false, scroll} = {}) {
       drawAll();
       setTimeout(() => mine === turn && show({isUpdate, scroll}), 2000);
       // The current view stays, unless the user wants to see another place.
-      if (isUpdate && shown) return tell(`${AWAY}, because the tree cannot be read: ${problem.message} Trying again …`);
+      if (isUpdate && shown)
+        return tell(
+          `This may be out of date, because the tree cannot be read: ${problem.message} Trying again …`,
+          true,
+        );
     }
     next = failure(problem);
   } finally {
@@ -189,7 +195,7 @@ async function show({isUpdate = false, scroll} = {}) {
     return show({isUpdate, scroll});
   }
   const isRecovered = shown?.view?.isFailure && !next.isFailure;
-  if (!isUpdate || isRecovered || notice.startsWith(AWAY)) notice = '';
+  if (!isUpdate || isRecovered || isNoticeOfOutage) notice = '';
   if (!isUpdate) {
     shown = {url}; // so that the next place has new elements: those of a form keep what was typed
     draw();

@@ -43,6 +43,15 @@ export class Problem extends Error {
   get isPassing() {
     return this.status === 0 || this.status >= 500;
   }
+
+  /**
+   * Returns whether this commit is the pruned one, of the several that a request can name. No member of the answer says
+   * which it is, so this looks for the id in the text, whatever its words are.
+   * @param {string} commit
+   */
+  isAboutPruned(commit) {
+    return this.status === 410 && this.message.includes(commit);
+  }
 }
 
 /**

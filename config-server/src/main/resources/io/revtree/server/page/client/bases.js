@@ -39,7 +39,7 @@ export async function baseOf({place, head, tags}, newest, scope) {
  */
 export function explained({place, head}, caught) {
   const problem = asProblem(caught);
-  if (problem.status !== 410 || !problem.message.includes(head)) return problem;
+  if (!problem.isAboutPruned(head)) return problem;
   return new Problem(
     410,
     `${place.list ?? place.path} has changed, and the state that you saw was pruned, so the changes cannot be merged. ` +

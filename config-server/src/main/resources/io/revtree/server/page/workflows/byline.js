@@ -1,6 +1,14 @@
 // The people behind a commit. The author of a landing has only pressed the button; its proposer knows the change.
 import {html} from '../lit/lit-html.js';
 
+// A commit names its proposal only in its message, whose form is therefore fixed. RootProposals.java writes it.
+
+/**
+ * Returns whether the subject of a commit is that of a landing.
+ * @param {string} subject
+ */
+export const isLanding = (subject) => /\(proposal \d+\)$/.test(subject);
+
 /**
  * Returns the proposer that the message of a landing names.
  * @param {Commit} commit

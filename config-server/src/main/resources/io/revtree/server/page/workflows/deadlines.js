@@ -6,7 +6,7 @@ import {asProblem, ifFound, send, withQuery} from '../client/api.js';
 import * as places from '../client/places.js';
 import {element, refocus} from '../widgets/dom.js';
 import '../widgets/keyed-list.js';
-import {byline, proposerOf} from './byline.js';
+import {byline, isLanding, proposerOf} from './byline.js';
 import {dismiss, isDismissed} from './dismissed.js';
 import {drawAll} from './status.js';
 
@@ -135,7 +135,7 @@ async function readProposers() {
   /** @type {typeof proposers} */
   const found = new Map();
   for (const {commit, subject} of [...(recent ?? []), ...[...rows.values()].map(({status}) => status)]) {
-    if (found.has(commit) || !/\(proposal \d+\)$/.test(subject ?? '')) continue;
+    if (found.has(commit) || !isLanding(subject ?? '')) continue;
     found.set(
       commit,
       proposers.has(commit)
