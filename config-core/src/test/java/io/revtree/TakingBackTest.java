@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.sample.Adapter;
 import io.revtree.sample.Device;
 import io.revtree.sample.Port;
@@ -30,16 +31,18 @@ class TakingBackTest extends WaitingCommits {
         String over = other.head().commit().id().toString().substring(0, 12);
         set(other, "1", "vendor", "elsewhere");
 
-        String message = result(bob().rollback(id)).message();
+        Commit rollback = result(bob().rollback(id));
 
         assertThat(other.get("/adapters/0"))
                 .isEqualTo(Sample.adapter("0").toBuilder().setVendor("bob's").build());
         assertThat(other.get("/adapters/1", Adapter.class).getVendor()).isEqualTo("elsewhere");
-        assertThat(message).isEqualTo("""
+        assertThat(rollback.message()).isEqualTo("""
                 rolled back by bob: %s
 
                 Later commits have changed these places, which stay as they are:
                   /adapters/0 vendor (%s by bob)""".formatted(id, over));
+        assertThat(Bridge.listsOfRollback(rollback))
+                .isEqualTo(rollback.message().lines().skip(2).toList());
     }
 
     @Test

@@ -34,6 +34,9 @@ final class LiveConnector {
     private static final int TEXT_BYTES_MAX = 16 << 10;
     private static final Pattern DETAIL = Pattern.compile("\"detail\":\\s*\"((?:[^\"\\\\]|\\\\.){0,500}+)");
 
+    /** The member that a problem has if a node is missing, and lacks if the route is. Within a JSON string, the quotes would be escaped. */
+    private static final Pattern PATH_MEMBER = Pattern.compile("\"path\":");
+
     private final @Nullable Path caFile;
     private @Nullable HttpClient http;
     private long caModifiedMillis;
@@ -153,7 +156,7 @@ final class LiveConnector {
         if (!detail.find()) {
             return "the response (" + status + ", " + type + ") is not from Revtree; check the URL and any proxy";
         }
-        if (status == 404 && !problem.contains("\"path\":")) { // a missing node has that member
+        if (status == 404 && !PATH_MEMBER.matcher(problem).find()) {
             return "the server has no live values at this URL; upgrade it to release 0.5 or later, or correct the URL's path";
         }
         return detail.group(1).replaceAll("\\\\([\"\\\\])", "$1") + " (" + status + ")";

@@ -135,6 +135,14 @@ class ClientInputsTest {
     }
 
     @Test
+    void aMissingNodeIsToldFromAMissingRouteByAMemberAndNotByTheDetail() {
+        assertThat(LiveConnector.refusal(404, "", "{\"detail\":\"no route\",\"path\":\"/a\"}"))
+                .isEqualTo("no route (404)");
+        assertThat(LiveConnector.refusal(404, "", "{\"detail\":\"no such node, \\\"path\\\": /a\"}"))
+                .contains("has no live values");
+    }
+
+    @Test
     void anyProblemGivesAShortTextWithItsStatus() throws Exception {
         assertThat(LiveConnector.refusal(400, "", "{\"detail\": \"no \\\"x\\\"\", \"kind\": \"y\"}"))
                 .isEqualTo("no \"x\" (400)");

@@ -5,11 +5,11 @@ import io.revtree.ConfigException;
 import io.revtree.cli.format.DeadlineLines;
 import io.revtree.cli.terminal.CommandFault;
 import io.revtree.cli.terminal.Terminal;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.TreeService;
 import io.revtree.service.text.Text;
 import io.revtree.status.DeadlineStatus;
 import io.revtree.store.StoreException;
-import java.util.stream.Stream;
 
 /** The notes on stderr about commits with a deadline. A closed stderr fails none of them, since a deadline outlives its terminal. */
 final class Notes {
@@ -42,19 +42,14 @@ final class Notes {
         throw new CommandFault(DeadlineLines.sentence(status));
     }
 
-    /**
-     * Tells the lists in the message of a rollback commit: the values that stay, and the violations that are left. A list is a paragraph
-     * with indented lines. The other paragraphs only repeat the sentence about the commit.
-     */
+    /** Tells what a rollback has left: the values that stay, and the violations that remain. */
     private void tellRemains(DeadlineStatus status) {
         CommitId result = status.result();
         if (result == null || status.state() != DeadlineStatus.State.TAKEN_BACK) {
             return;
         }
         try {
-            Stream.of(service.at(result.toString()).commit().message().split("\n\n", -1))
-                    .filter(paragraph -> paragraph.contains("\n  "))
-                    .flatMap(String::lines)
+            Bridge.listsOfRollback(service.at(result.toString()).commit())
                     .forEach(line -> terminal.errorLineIfOpen(Text.plain(line)));
         } catch (ConfigException | StoreException e) {
             tell("the message of commit " + result + " lists what stays, but cannot be read: " + reason(e));

@@ -7,6 +7,7 @@ import io.revtree.cli.terminal.Output;
 import io.revtree.internal.bridge.Reach;
 import io.revtree.service.text.Text;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +86,7 @@ final class MarkdownPlan {
 
         private final String title;
         private final List<String> lines = new ArrayList<>();
+        private final BitSet isCut = new BitSet();
         private long count;
         private int bytes;
 
@@ -93,7 +95,9 @@ final class MarkdownPlan {
             section.lines().accept(line -> {
                 count++;
                 if (bytes <= BLOCKS_BYTES_MAX) {
-                    String shown = cut(PlanReport.visible(line), LINE_CHARS_MAX);
+                    String whole = PlanReport.visible(line);
+                    String shown = cut(whole, LINE_CHARS_MAX);
+                    isCut.set(lines.size(), whole.length() > LINE_CHARS_MAX);
                     lines.add(shown);
                     bytes += size(shown);
                 }
@@ -118,9 +122,7 @@ final class MarkdownPlan {
             out.line("```diff");
             lines.forEach(out::line);
             out.line("```");
-            long shortened = lines.stream()
-                    .filter(line -> line.length() >= LINE_CHARS_MAX && line.endsWith("…"))
-                    .count();
+            long shortened = isCut.get(0, lines.size()).cardinality();
             List<String> omissions = new ArrayList<>();
             if (lines.size() < count) {
                 omissions.add(Text.count(count - lines.size(), "more line is", "more lines are") + " left out");

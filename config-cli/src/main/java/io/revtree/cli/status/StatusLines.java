@@ -106,7 +106,7 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
                     + (status.lastSeen() == null ? "" : "; the last one was seen " + style.moment(status.lastSeen())));
         }
         if (status.paused() != null) {
-            out.line("  " + style.conflict(Text.plain(status.paused()).replaceFirst("^paused", "PAUSED")));
+            out.line("  " + style.conflict(withFirstWordInCapitals(Text.plain(status.paused()))));
         }
         if (status.problem() != null) {
             out.line("  " + style.conflict("PROBLEM") + ": " + Text.plain(status.problem()));
@@ -114,6 +114,11 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
         if (rollouts != null) {
             new RolloutLines(rollouts, out).printSummary();
         }
+    }
+
+    private static String withFirstWordInCapitals(String text) {
+        int end = (text + " ").indexOf(' ');
+        return text.substring(0, end).toUpperCase(Locale.ROOT) + text.substring(end);
     }
 
     /** Prints the first targets with errors, and after a wait that has run out also others that are not applied. */

@@ -34,8 +34,9 @@ import io.revtree.internal.proto.value.ValueTypes;
 import io.revtree.internal.proto.wire.ByteWriter;
 import io.revtree.internal.tree.object.Envelope;
 import io.revtree.internal.tree.pattern.PathPattern;
-import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.deadline.Listing;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import java.lang.reflect.Constructor;
 import java.util.Collection;
@@ -98,6 +99,11 @@ public interface Bridge {
     /** Returns the changes between two stored schemas. */
     static List<SchemaChange> changes(Schema older, Schema newer) {
         return SchemaChanges.between(CORE.compiled(older), CORE.compiled(newer));
+    }
+
+    /** Returns the lines of the lists in a rollback's message: the places that stay, and the violations that remain. */
+    static List<String> listsOfRollback(Commit rollback) {
+        return Listing.linesIn(rollback.message());
     }
 
     /** Returns whether a migration has freed a number of a stored message. */

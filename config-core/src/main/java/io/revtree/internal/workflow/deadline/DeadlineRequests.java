@@ -98,7 +98,7 @@ final class DeadlineRequests implements Confirmations {
         Entry entry = find(revision);
         Entry decided = present(entry, settler.confirm(entry, "confirmed by " + caller));
         if (decided.getState() == State.TAKING_BACK || decided.getState() == State.TAKEN_BACK) {
-            throw lost(decided, "confirmed");
+            throw lost(decided, "confirmed", "");
         }
         try {
             return finish(decided);
@@ -118,7 +118,7 @@ final class DeadlineRequests implements Confirmations {
         }
         Entry entry = find(revision);
         if (entry.getState() != State.WAITING) {
-            throw lost(entry, "extended");
+            throw lost(entry, "extended", "");
         }
         long longest = TimeUnit.MICROSECONDS.convert(Deadline.LONGEST);
         long from = Math.max(entry.getWithin(), countdowns.ageMicros(entry));
@@ -131,7 +131,7 @@ final class DeadlineRequests implements Confirmations {
         Entry extended = present(
                 entry, settler.extend(entry, from + Math.min(longest - from, TimeUnit.MICROSECONDS.convert(more))));
         if (extended.getState() != State.WAITING) {
-            throw lost(extended, "extended");
+            throw lost(extended, "extended", "");
         }
         return status(extended);
     }
@@ -149,7 +149,7 @@ final class DeadlineRequests implements Confirmations {
             }
         }
         if (decided.getState() != State.TAKEN_BACK) {
-            throw lost(decided, "taken back");
+            throw lost(decided, "taken back", "; revert it instead");
         }
         return finish(decided);
     }
@@ -292,14 +292,18 @@ final class DeadlineRequests implements Confirmations {
         return after;
     }
 
-    /** Returns the exception that tells the loser of a race what has happened. */
-    private DeadlineException lost(Entry entry, String wanted) {
+    /**
+     * Returns the exception that tells the loser of a race what has happened.
+     *
+     * @param remedyIfItStays the end of the message if the commit was confirmed
+     */
+    private DeadlineException lost(Entry entry, String wanted, String remedyIfItStays) {
         String happened = switch (entry.getState()) {
             case TAKEN_BACK ->
                 "it was taken back by commit " + RecordIds.id(entry.getResult()) + " (" + reason(entry)
                         + "); make the change again";
             case TAKING_BACK -> "it is being taken back (" + reason(entry) + ")";
-            default -> "it stays (" + reason(entry) + ")" + (wanted.equals("taken back") ? "; revert it instead" : "");
+            default -> "it stays (" + reason(entry) + ")" + remedyIfItStays;
         };
         return new DeadlineException(
                 FaultKind.CONFLICT, "commit " + id(entry) + " cannot be " + wanted + ": " + happened);

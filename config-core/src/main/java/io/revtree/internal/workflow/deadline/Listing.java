@@ -2,14 +2,20 @@ package io.revtree.internal.workflow.deadline;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A list in the message of a commit: its first lines, and the number of all. Two of them fit into a message. Not thread-safe. */
-final class Listing {
+public final class Listing {
     private static final int LINES_MAX = 30;
     private static final int LINE_CHARS_MAX = 240;
 
+    private static final String PARAGRAPH = "\n\n";
+    private static final String ITEM = "\n  ";
+
     private final List<String> lines = new ArrayList<>();
     private long count;
+
+    Listing() {}
 
     void add(String line) {
         if (count++ < LINES_MAX) {
@@ -26,7 +32,21 @@ final class Listing {
     String under(String heading) {
         return count == 0
                 ? ""
-                : "\n\n" + heading + "\n  " + String.join("\n  ", lines)
-                        + (count > lines.size() ? "\n  and " + (count - lines.size()) + " more" : "");
+                : PARAGRAPH
+                        + heading
+                        + ITEM
+                        + String.join(ITEM, lines)
+                        + (count > lines.size() ? ITEM + "and " + (count - lines.size()) + " more" : "");
+    }
+
+    /**
+     * Returns the lines of all lists in a stored message, with their headings. The lists are stored nowhere else, so they are found by their
+     * layout: a paragraph with indented lines.
+     */
+    public static List<String> linesIn(String message) {
+        return Stream.of(message.split(PARAGRAPH, -1))
+                .filter(paragraph -> paragraph.contains(ITEM))
+                .flatMap(String::lines)
+                .toList();
     }
 }
