@@ -36,6 +36,11 @@ public record DataPlace(String path, List<String> names, String separator) {
         return new DataPlace(path + "[*]", singular, ".");
     }
 
+    /** Returns whether a {@link #path} leads to a member of this place, at any depth. */
+    public boolean hasMemberAt(String memberPath) {
+        return memberPath.startsWith(path + separator);
+    }
+
     public String name() {
         return names.get(names.size() - 1);
     }

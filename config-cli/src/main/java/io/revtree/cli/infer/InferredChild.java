@@ -23,7 +23,7 @@ record InferredChild(Path source, String name, DataShape shape, boolean isContai
     }
 
     /** Returns this child with no members but its key. */
-    InferredChild outline() {
+    InferredChild stub() {
         DataShape keys = new DataShape();
         keys.traits.addAll(shape.traits);
         key.forEach(member -> keys.members.put(member, shape.member(member)));

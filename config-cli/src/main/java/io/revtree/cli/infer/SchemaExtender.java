@@ -111,10 +111,16 @@ public final class SchemaExtender {
                 .flatMap(List::stream)
                 .map(Arguments::quoted)
                 .collect(Collectors.joining(" "));
-        LayeredGrowth growth = new LayeredGrowth(stored, children, guesses, this::keep);
-        FileDescriptorSet files = growth.files(layers, references);
+        LayeredInference.Result inferred =
+                LayeredInference.infer(stored, children, guesses, layers, references, this::keep);
         return new ExtendedSchema(
-                stored, files, growth.children(), growth.absentLayers(), notes, arguments, terminal.command());
+                stored,
+                inferred.files(),
+                inferred.children(),
+                inferred.absentLayers(),
+                notes,
+                arguments,
+                terminal.command());
     }
 
     private void keep(InferenceNote note, String place) {

@@ -92,8 +92,8 @@ final class SchemaGrowth {
     }
 
     /** Returns the stored files with a new child that has nothing but its key. */
-    FileDescriptorSet filesWithOutline(InferredChild child) {
-        compareChild(guesses.keyed(child).outline());
+    FileDescriptorSet filesWithStub(InferredChild child) {
+        compareChild(guesses.keyed(child).stub());
         addFields();
         return draft.files();
     }

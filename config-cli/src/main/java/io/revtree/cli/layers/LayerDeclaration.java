@@ -41,12 +41,12 @@ public final class LayerDeclaration {
     /**
      * Declares the inheritance.
      *
-     * @param outline the stored schema with a message for each new heir and layer
+     * @param withStubs the stored schema with a message for each new heir and layer
      */
-    public LayerDeclaration(Schema stored, Schema outline, InheritOptions options, LayerReferences input) {
+    public LayerDeclaration(Schema stored, Schema withStubs, InheritOptions options, LayerReferences input) {
         this.stored = stored;
         this.input = input;
-        Schema schema = withLayerFields(outline, options);
+        Schema schema = withLayerFields(withStubs, options);
         Schema.Builder builder = schema.toBuilder();
         Map<FieldDescriptor, String> chosen = options.containers(schema);
         options.layers(schema).forEach((type, layers) -> {
@@ -81,9 +81,9 @@ public final class LayerDeclaration {
         return Collections.unmodifiableMap(absent);
     }
 
-    private Schema withLayerFields(Schema outline, InheritOptions options) {
-        SchemaDraft draft = new SchemaDraft(outline);
-        options.layers(outline)
+    private Schema withLayerFields(Schema withStubs, InheritOptions options) {
+        SchemaDraft draft = new SchemaDraft(withStubs);
+        options.layers(withStubs)
                 .forEach((type, layers) -> draft.add(
                         type.getFile(),
                         Map.of(
@@ -91,10 +91,10 @@ public final class LayerDeclaration {
                                 layers.stream()
                                         .filter(layer -> InheritOptions.isField(layer)
                                                 && StoredFields.named(type, layer, true) == null)
-                                        .map(layer -> layerField(type, layer, input.of(outline, type, layer)))
+                                        .map(layer -> layerField(type, layer, input.of(withStubs, type, layer)))
                                         .distinct()
                                         .toList())));
-        return SchemaWrite.builder(outline, draft.files(), null).build();
+        return SchemaWrite.builder(withStubs, draft.files(), null).build();
     }
 
     /** Returns a field of texts. Unlike a variable it has nothing to override, so it need not keep a null or an empty list. */

@@ -33,26 +33,46 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The growth of a schema with inheritance. New heirs and layers begin as outlines, with nothing but keys and the fields that name
- * layers, so that a first inference takes the same steps as an extension. Used once.
+ * The inference of a schema whose nodes may inherit. {@link SchemaGrowth} adds the fields that the input needs. But a value is inherited
+ * only if layer and heir both have its field, so this class adds each one to the whole {@linkplain TypeFamilies family} of types.
+ *
+ * <p>Suppose hosts are to inherit from groups, and only a group's file has {@code ntp}:
+ *
+ * <ol>
+ *   <li>{@code Host} and {@code Group} are added as stubs, with only their keys and the field that names a host's groups. From here on, a
+ *       first inference takes the same steps as the extension of a stored schema.
+ *   <li>A field that one type of the family has already is copied to the others, so that it keeps its type.
+ *   <li>The field {@code ntp} is inferred for one of the two types, and copied to the other.
+ * </ol>
  */
-final class LayeredGrowth {
+final class LayeredInference {
+
+    /**
+     * The inferred schema, and what the import of the input needs to know.
+     *
+     * @param children the input in the order of its import: layers before their heirs
+     * @param absentLayers the keys of the layers that the input names but lacks, by the path of their container
+     */
+    record Result(FileDescriptorSet files, List<InferredChild> children, Map<String, Set<String>> absentLayers) {}
+
     private final Schema stored;
     private final GuessOptions guesses;
     private final BiConsumer<InferenceNote, String> notes;
     private final List<InferredChild> children;
-    private Schema schema;
-    private Map<String, Set<String>> absentLayers = Map.of();
 
-    /** A member of the nodes at one place of the input. */
+    /** The stored schema with the additions of the steps so far. */
+    private Schema schema;
+
+    /** A name in the input's nodes of one type: a member of their documents, or a column of their table. */
     private record NodeMember(Descriptor type, String name, boolean isColumn, DataPlace place) {
+        /** Returns the field that takes its values; null if the type has none yet. */
         @Nullable
         FieldDescriptor field() {
             return StoredFields.named(type, name, isColumn);
         }
     }
 
-    LayeredGrowth(
+    private LayeredInference(
             Schema stored,
             List<InferredChild> children,
             GuessOptions guesses,
@@ -64,56 +84,66 @@ final class LayeredGrowth {
         this.notes = notes;
     }
 
-    /** Returns the stored files with the declarations of some options, and with all that the input needs. */
-    FileDescriptorSet files(InheritOptions options, LayerReferences references) {
-        if (options.isGiven()) {
-            declare(options, references);
-        } else if (stored.layers().isEmpty()) {
-            return new SchemaGrowth(stored, guesses, notes).filesFor(children);
+    /** Returns the stored files with the inheritance that the options declare, and with all fields that the input needs. */
+    static Result infer(
+            Schema stored,
+            List<InferredChild> children,
+            GuessOptions guesses,
+            InheritOptions options,
+            LayerReferences references,
+            BiConsumer<InferenceNote, String> notes) {
+        if (!options.isGiven() && stored.layers().isEmpty()) {
+            return new Result(new SchemaGrowth(stored, guesses, notes).filesFor(children), children, Map.of());
         }
-        // A variable that a relative has already keeps its type.
-        SharedFields before = new SharedFields(schema);
+        return new LayeredInference(stored, children, guesses, notes).run(options, references);
+    }
+
+    private Result run(InheritOptions options, LayerReferences references) {
+        Map<String, Set<String>> absentLayers = options.isGiven() ? declareInheritance(options, references) : Map.of();
+        shareExistingFields(options.isGiven());
+        addAndShareNewFields();
+
+        SharedFields shared = new SharedFields(schema);
+        shared.families().check();
+        members().forEach(member -> noteIfNotInherited(member, shared));
+        children.sort(Comparator.comparingLong(child -> shared.families().layersOf(type(child)).stream()
+                .filter(layer -> !layer.equals(type(child)))
+                .count()));
+        return new Result(schema.files(), children, absentLayers);
+    }
+
+    /**
+     * Copies fields to the other types of their families.
+     *
+     * @param all false to copy only those that the input uses in a type which lacks them
+     */
+    private void shareExistingFields(boolean all) {
+        SharedFields shared = new SharedFields(schema);
         Set<FieldDescriptor> needed = new HashSet<>();
         members().filter(member -> member.field() == null).forEach(member -> {
-            before.named(member.type, member.name, member.isColumn).forEach(needed::add);
-            note(InferenceNote.NEW_FIELD, member.place.path());
+            shared.named(member.type, member.name, member.isColumn).forEach(needed::add);
+            noteUnlessInNewChild(InferenceNote.NEW_FIELD, member.place.path());
         });
-        Schema matched = before.spread(field -> options.isGiven() || needed.contains(field));
+        schema = shared.spread(field -> all || needed.contains(field));
+    }
 
-        // A new variable goes to one type of its family, and from there to the others.
-        FileDescriptorSet files = new SchemaGrowth(matched, guesses, this::note).filesFor(children);
-        Set<String> known = new TypeFamilies(matched)
+    private void addAndShareNewFields() {
+        FileDescriptorSet files = new SchemaGrowth(schema, guesses, this::noteUnlessInNewChild).filesFor(children);
+        Set<String> known = new TypeFamilies(schema)
                 .nodeTypes().stream()
                         .flatMap(type -> type.getFields().stream())
                         .map(FieldDescriptor::getFullName)
                         .collect(Collectors.toSet());
-        schema = new SharedFields(SchemaWrite.builder(matched, files, null).build())
+        schema = new SharedFields(SchemaWrite.builder(schema, files, null).build())
                 .spread(field -> !known.contains(field.getFullName()));
-
-        SharedFields after = new SharedFields(schema);
-        after.families().check();
-        members().forEach(member -> noteIfNotInherited(member, after));
-        children.sort(Comparator.comparingLong(child -> after.families().layersOf(type(child)).stream()
-                .filter(layer -> !layer.equals(type(child)))
-                .count()));
-        return schema.files();
     }
 
-    /** Returns the input in the order of its import: layers before their heirs. */
-    List<InferredChild> children() {
-        return children;
-    }
-
-    /** Returns the keys of the layers that the input names but lacks, by the path of their container. */
-    Map<String, Set<String>> absentLayers() {
-        return absentLayers;
-    }
-
-    private void declare(InheritOptions options, LayerReferences references) {
-        // A trial with outlines of all new children tells which of them are heirs or layers.
+    /** Adds the stubs of new heirs and layers, and their inheritance. Returns the {@linkplain Result absent layers}. */
+    private Map<String, Set<String>> declareInheritance(InheritOptions options, LayerReferences references) {
+        // Only heirs and layers get stubs. A trial with stubs for all new children tells which those are.
         schema = new LayerDeclaration(
                         stored,
-                        outline(children.stream().filter(this::isNew).toList(), (note, place) -> {}),
+                        withStubs(children.stream().filter(this::isNew).toList(), (note, place) -> {}),
                         options,
                         references)
                 .schema();
@@ -122,38 +152,43 @@ final class LayeredGrowth {
         List<InferredChild> related = children.stream()
                 .filter(child -> isNew(child) && families.includes(type(child)))
                 .toList();
-        List<InferredChild> keyed =
-                related.stream().map(child -> withFreeKey(child, families)).toList();
+        List<InferredChild> keyed = related.stream()
+                .map(child -> withUnusedKeyName(child, families))
+                .toList();
 
-        LayerDeclaration declaration = new LayerDeclaration(stored, outline(keyed, notes), options, references);
+        LayerDeclaration declaration = new LayerDeclaration(stored, withStubs(keyed, notes), options, references);
         schema = declaration.schema();
-        absentLayers = declaration.absentLayers();
+        Map<String, Set<String>> absentLayers = declaration.absentLayers();
         declaration.guesses().forEach(guess -> notes.accept(InferenceNote.LAYERS, guess));
         absentLayers.forEach((path, keys) ->
                 keys.forEach(key -> notes.accept(InferenceNote.ABSENT_LAYER, ConfigPath.format(path + "/{}", key))));
         children.replaceAll(child ->
                 related.contains(child) ? child.withKey(declaration(child).keyFields()) : child);
+        return absentLayers;
     }
 
-    private Schema outline(List<InferredChild> added, BiConsumer<InferenceNote, String> findings) {
-        Schema outline = stored;
+    private Schema withStubs(List<InferredChild> added, BiConsumer<InferenceNote, String> findings) {
+        Schema extended = stored;
         for (InferredChild child : added) { // one by one, so that no two share a message
-            outline = SchemaWrite.builder(
-                            outline, new SchemaGrowth(outline, guesses, findings).filesWithOutline(child), null)
+            extended = SchemaWrite.builder(
+                            extended, new SchemaGrowth(extended, guesses, findings).filesWithStub(child), null)
                     .build();
         }
-        return outline;
+        return extended;
     }
 
-    /** Returns a new child whose key does not have the name of a variable, since keys are not inherited. */
-    private InferredChild withFreeKey(InferredChild child, TypeFamilies families) {
+    /**
+     * Returns a new child with another name for its key, if the family has a value of that name. Suppose the names of the hosts' files go
+     * into the key {@code name}, and a group's file sets {@code name} too. Keys are not inherited, so that value would reach no host.
+     */
+    private InferredChild withUnusedKeyName(InferredChild child, TypeFamilies families) {
         DataShape nodes = child.shape();
         if (nodes.hasWithin(ValueTrait.FILE_CONTENT)) {
             throw new CommandFault(child.source()
                     + " has files that are maps, but only fields are inherited; put their content below a name");
         }
         List<Descriptor> family = families.of(type(child));
-        Set<String> variables = Stream.concat(
+        Set<String> valueNames = Stream.concat(
                         members()
                                 .filter(member -> family.contains(member.type) && member.field() == null)
                                 .map(NodeMember::name),
@@ -164,7 +199,7 @@ final class LayeredGrowth {
                 .map(InferredNames::folded)
                 .collect(Collectors.toSet());
         if (!Files.isDirectory(child.source())
-                || !variables.contains(InferredNames.folded(child.key().get(0)))) {
+                || !valueNames.contains(InferredNames.folded(child.key().get(0)))) {
             return child;
         }
         DataShape former = nodes.member(child.key().get(0));
@@ -172,7 +207,7 @@ final class LayeredGrowth {
         if (former.count == 0) {
             nodes.members.remove(child.key().get(0));
         }
-        String key = InferredNames.fileName(variables);
+        String key = InferredNames.fileName(valueNames);
         Collections.addAll(nodes.member(key).traits, ValueTrait.TEXT, ValueTrait.FILE_NAME);
         return child.withKey(List.of(key));
     }
@@ -186,16 +221,15 @@ final class LayeredGrowth {
         }
     }
 
-    /** Passes a finding on, unless it calls a field of an outline new. */
-    private void note(InferenceNote note, String place) {
+    /** Passes a note on. The fields of a new child are not reported as new, although its stub makes them look like additions. */
+    private void noteUnlessInNewChild(InferenceNote note, String place) {
         if (note != InferenceNote.NEW_FIELD
-                || children.stream()
-                        .noneMatch(child -> place.startsWith(child.place().path() + " ") && isNew(child))) {
+                || children.stream().noneMatch(child -> child.place().hasMemberAt(place) && isNew(child))) {
             notes.accept(note, place);
         }
     }
 
-    /** Returns the members that the input has in the nodes of the present schema, without children. */
+    /** Returns the members of all nodes in the input whose types the schema has so far. Members that hold child nodes are descended into. */
     private Stream<NodeMember> members() {
         return children.stream()
                 .flatMap(child -> Stream.ofNullable(new ChildPaths(schema).find(child.name()))
