@@ -124,9 +124,9 @@ public final class ConfigDiff {
         ComparedTrees both = own;
         if (refusal != null) {
             EffectiveChange change = states.effective(own);
-            requireLayers(change.earlier(), own.from(), path, refusal);
-            requireLayers(change.later(), own.to(), path, refusal);
-            both = new ComparedTrees(change.from(), change.to());
+            requireLayers(change.layersBefore(), own.from(), path, refusal);
+            requireLayers(change.layersAfter(), own.to(), path, refusal);
+            both = new ComparedTrees(change.effectiveBefore(), change.effectiveAfter());
         }
         for (Region visible : limits) {
             both = both.each(tree -> Projection.of(tree, visible.set()));

@@ -50,7 +50,11 @@ record GuardedChange(
                 ? own
                 : Objects.toString(
                         ChangeSearch.first(
-                                trees.from(), trees.to(), in.set(), notIn.set(), skipped.and(this::inheritsAlike)),
+                                trees.effectiveBefore(),
+                                trees.effectiveAfter(),
+                                in.set(),
+                                notIn.set(),
+                                skipped.and(this::inheritsAlike)),
                         null);
     }
 
@@ -61,8 +65,8 @@ record GuardedChange(
                 trees.before(), trees.after(), in.set(), skipped, path -> found.put(path, place(path, true)));
         if (trees.inherits()) {
             ChangeSearch.forEach(
-                    trees.from(),
-                    trees.to(),
+                    trees.effectiveBefore(),
+                    trees.effectiveAfter(),
                     in.set(),
                     skipped.and(this::inheritsAlike),
                     path -> found.putIfAbsent(path, place(path, false)));

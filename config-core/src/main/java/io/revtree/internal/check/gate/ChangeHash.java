@@ -77,7 +77,7 @@ public final class ChangeHash {
             hash.add(before.exists(path) ? before.contentId(path, -1).toBytes() : EMPTY);
         }
         // All layers stand in for the inherited values there, since layers are far fewer than heirs.
-        EffectiveTree earlier = trees.earlier();
+        EffectiveTree earlier = trees.layersBefore();
         if (earlier != null && !reads.isEmpty()) {
             earlier.forEachLayer(layer -> hash.add(layer.own()));
         }

@@ -130,8 +130,8 @@ final class References {
         }
         referrers(after, pair.place()).forEach(referrer -> {
             LazyPath place = referrer.place();
-            Node node = Objects.requireNonNull(place.in(change.to()));
-            if (fields.areKept(new NodePair(place, place.in(change.from()), node))) {
+            Node node = Objects.requireNonNull(place.in(change.effectiveAfter()));
+            if (fields.areKept(new NodePair(place, place.in(change.effectiveBefore()), node))) {
                 String message = "refers to " + pair.place() + ", which would be removed; change this reference first";
                 out.accept(finding(place, node, referrer.value(), message, pair.place()));
             }

@@ -171,8 +171,9 @@ public final class TreeRules {
         references.index().follow(before, after, changes);
         unique.index().follow(before, after, changes);
         EffectiveChange change = change(before, after.tree());
-        Consumer<Consumer<NodePair>> judged =
-                change.inherits() ? pairs -> compiled().walk().between(change.from(), change.to(), pairs) : changes;
+        Consumer<Consumer<NodePair>> judged = change.inherits()
+                ? pairs -> compiled().walk().between(change.effectiveBefore(), change.effectiveAfter(), pairs)
+                : changes;
         // 2. The same checks, run backwards, find the old violations. A valid change never needs them.
         Supplier<OldViolations> old = once(() -> {
             OldViolations all = new OldViolations();
@@ -181,7 +182,7 @@ public final class TreeRules {
             judged.accept(pair -> find(
                     pair.reversed(),
                     earlier,
-                    change.earlier(),
+                    change.layersBefore(),
                     stepsBack,
                     found -> all.add(found, types, identity(found, after.tree()))));
             return all;
@@ -194,7 +195,7 @@ public final class TreeRules {
         };
         AtomicLong steps = ValueRules.spareSteps();
         judged.accept(pair -> {
-            find(pair, after, change.later(), steps, unlessOld);
+            find(pair, after, change.layersAfter(), steps, unlessOld);
             references.checkRemoval(pair, change, after, unlessOld);
         });
     }
@@ -220,7 +221,10 @@ public final class TreeRules {
         EffectiveChange whole = change(null, state.tree());
         compiled()
                 .walk()
-                .between(null, whole.to(), pair -> find(pair, state, whole.later(), ValueRules.spareSteps(), out));
+                .between(
+                        null,
+                        whole.effectiveAfter(),
+                        pair -> find(pair, state, whole.layersAfter(), ValueRules.spareSteps(), out));
     }
 
     private void find(

@@ -10,40 +10,46 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two states with their inherited values. Thread-safe.
+ * A change from one state of a tree to another, with the values that nodes inherit in each. An edit of a profile changes one stored node,
+ * but the effective values of all its devices; rules, rights and change ids must see both. Thread-safe.
  *
- * @param before the earlier state with its own values, in the context of the later one
- * @param earlier its inheritance; null if its schema has none
+ * @param before the earlier state as it is stored, with the types of the later one
+ * @param after the later state as it is stored
+ * @param layersBefore the inheritance in the earlier state; null if its schema has none
+ * @param layersAfter the inheritance in the later state; null if its schema has none
  */
 public record EffectiveChange(
         Tree before,
         Tree after,
-        @Nullable EffectiveTree earlier,
-        @Nullable EffectiveTree later) {
+        @Nullable EffectiveTree layersBefore,
+        @Nullable EffectiveTree layersAfter) {
 
     /** Returns whether either schema has inheritance. */
     public boolean inherits() {
-        return earlier != null || later != null;
+        return layersBefore != null || layersAfter != null;
     }
 
-    public Tree from() {
-        return earlier == null ? before : earlier.view(before);
+    /** Returns the earlier state with the inherited values filled in. */
+    public Tree effectiveBefore() {
+        return layersBefore == null ? before : layersBefore.view(before);
     }
 
-    public Tree to() {
-        return later == null ? after : later.view(after);
+    /** Returns the later state with the inherited values filled in. */
+    public Tree effectiveAfter() {
+        return layersAfter == null ? after : layersAfter.view(after);
     }
 
-    /** Returns the node at a place in the earlier state; null if it is absent, or no heir. */
+    /** Returns the node at a place in the earlier state; null if it is absent, or not an heir. */
     public @Nullable EffectiveNode heirBefore(LazyPath place) {
-        return earlier == null ? null : earlier.heir(place);
+        return layersBefore == null ? null : layersBefore.heir(place);
     }
 
+    /** Returns the node at a place in the later state; null if it is absent, or not an heir. */
     public @Nullable EffectiveNode heirAfter(LazyPath place) {
-        return later == null ? null : later.heir(place);
+        return layersAfter == null ? null : layersAfter.heir(place);
     }
 
-    /** Returns whether a set has a node, and its layers in both states. */
+    /** Returns whether a set contains a node and all the layers that the node has in either state. */
     public boolean isReadableIn(LazyPath place, NodeSet set) {
         return set == NodeSet.ALL
                 || (place.isIn(set)
@@ -54,11 +60,12 @@ public record EffectiveChange(
     /** Passes on the heirs whose values or layers may differ, with their effective fields, in path order. */
     public void forEachHeir(Consumer<NodePair> action) {
         if (inherits()) {
-            new NodeWalk(after.context().rootType(), type -> true).between(from(), to(), pair -> {
-                if (isHeir(earlier, pair.place()) || isHeir(later, pair.place())) {
-                    action.accept(pair);
-                }
-            });
+            new NodeWalk(after.context().rootType(), type -> true)
+                    .between(effectiveBefore(), effectiveAfter(), pair -> {
+                        if (isHeir(layersBefore, pair.place()) || isHeir(layersAfter, pair.place())) {
+                            action.accept(pair);
+                        }
+                    });
         }
     }
 

@@ -61,7 +61,7 @@ record PossibleRollbacks(Repository repository, HistoryIndex history, Branch bra
      * @param readable the nodes that the refusal may name
      */
     void check(EffectiveChange change, List<CommitObject> waiting, NodeSet protect, NodeSet readable) {
-        EffectiveTree layers = change.later();
+        EffectiveTree layers = change.layersAfter();
         // A migration is refused while any commit waits.
         if (layers == null || waiting.isEmpty() || repository.schemas().bringsMigration(ownSchema(), schema)) {
             return;
