@@ -212,7 +212,7 @@ public final class EffectiveTree {
         Concerned known = concerned;
         if (known == null || !known.since.refersTo(earlier)) {
             known = new Concerned(new WeakReference<>(earlier), new HashMap<>());
-            for (LazyPath heir : new HeirSearch(layering, stored).concernedSince(earlier.stored)) {
+            for (LazyPath heir : HeirSearch.ofChangedLayers(layering, earlier.stored, stored)) {
                 for (LazyPath child = heir.member();
                         child != null;
                         child = child.parent().member()) {

@@ -15,8 +15,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The search for the nodes that may inherit from some layers, directly or through others. The cost follows their number. For one use by
- * one thread.
+ * A breadth-first search for the heirs of some layers: the nodes that may inherit from them, directly or through other layers. The cost is
+ * proportional to the number of heirs, and not to the size of the tree.
+ *
+ * <p>Suppose {@code /devices/olt-01} inherits from {@code /profiles/edge}, and that from {@code /defaults}. A search from {@code /defaults}
+ * finds the profile. That is a layer too, so the search goes on, and finds the device.
  */
 final class HeirSearch {
 
@@ -25,79 +28,97 @@ final class HeirSearch {
     private final Layering layering;
     private final Tree tree;
     private final Set<LazyPath> heirs = new LinkedHashSet<>();
-    private final Set<LazyPath> layers = new HashSet<>();
-    private final Deque<LazyPath> open = new ArrayDeque<>();
+    private final Set<LazyPath> seenLayers = new HashSet<>();
+    private final Deque<LazyPath> queuedLayers = new ArrayDeque<>();
     private final WorkMemory.Tally memory = new WorkMemory.Tally();
 
-    HeirSearch(Layering layering, Tree tree) {
+    private HeirSearch(Layering layering, Tree tree) {
         this.layering = layering;
         this.tree = tree;
     }
 
-    /**
-     * Returns the heirs of the layers that have changed since an earlier state. The later state suffices for the search: the way from an
-     * unchanged heir to its first changed layer is the same in both.
-     */
-    Set<LazyPath> concernedSince(Tree earlier) {
-        layering.layerWalk.between(earlier, tree, pair -> {
-            if (!pair.keepsOwn() && layering.canBeLayer(pair.place()) && matters(pair)) {
-                follow(pair.place());
-            }
-        });
-        return found();
+    /** Returns the heirs of one layer. */
+    static Set<LazyPath> ofLayer(Layering layering, Tree tree, LazyPath layer) {
+        HeirSearch search = new HeirSearch(layering, tree);
+        search.enqueueIfLayer(layer);
+        return search.run();
     }
 
-    private boolean matters(NodePair pair) {
-        Node before = pair.before();
-        Node after = pair.after();
+    /**
+     * Returns the heirs of the layers that differ between two states.
+     *
+     * <p>Only the later state is searched. If the profile above stops inheriting from {@code /defaults}, the search from there misses the
+     * device. But the profile is a changed layer itself then, and the search from it finds the device.
+     */
+    static Set<LazyPath> ofChangedLayers(Layering layering, Tree before, Tree after) {
+        HeirSearch search = new HeirSearch(layering, after);
+        layering.layerWalk.between(before, after, pair -> {
+            if (!pair.keepsOwn() && layering.canBeLayer(pair.place()) && search.affectsHeirs(pair)) {
+                search.enqueueIfLayer(pair.place());
+            }
+        });
+        return search.run();
+    }
+
+    /** Returns whether a layer was added or removed, or differs in a field that is inherited or names further layers. */
+    private boolean affectsHeirs(NodePair layer) {
+        Node before = layer.before();
+        Node after = layer.after();
         return before == null
                 || after == null
-                || !layering.passed.getOrDefault(pair.place().type(), Set.of()).stream()
+                || !layering.fieldsForHeirs.getOrDefault(layer.place().type(), Set.of()).stream()
                         .allMatch(number -> before.fieldEquals(after, number));
     }
 
-    Set<LazyPath> of(LazyPath layer) {
-        follow(layer);
-        return found();
-    }
-
-    private void follow(LazyPath place) {
-        if (layering.canBeLayer(place) && layers.add(place)) {
-            open.add(place);
+    private void enqueueIfLayer(LazyPath place) {
+        if (layering.canBeLayer(place) && seenLayers.add(place)) {
+            queuedLayers.add(place);
         }
     }
 
-    private Set<LazyPath> found() {
-        while (!open.isEmpty()) {
-            addDirect(open.remove());
+    private Set<LazyPath> run() {
+        while (!queuedLayers.isEmpty()) {
+            LazyPath layer = queuedLayers.remove();
+            addHeirsByPath(layer);
+            addHeirsByReference(layer);
+            addInheritingChildren(layer);
         }
         return heirs;
     }
 
-    private void addDirect(LazyPath layer) {
-        Set<NodeType> naming = layering.naming(new LayerSource.Fixed(layer));
-        if (!naming.isEmpty()) {
-            new NodeWalk(layering.types.root(), naming::contains).between(null, tree, pair -> add(pair.place()));
+    /** Adds all nodes of the types for which the schema names this layer by its path. */
+    private void addHeirsByPath(LazyPath layer) {
+        Set<NodeType> types = layering.heirTypesWith(new LayerSource.Fixed(layer));
+        if (!types.isEmpty()) {
+            new NodeWalk(layering.types.root(), types::contains).between(null, tree, pair -> addIfHeir(pair.place()));
         }
-        if (layer.hasKey() && layering.referred.contains(layer.field())) {
-            layering.referrers.of(tree, layer).forEach(this::add);
+    }
+
+    /** Adds the nodes that have the layer's key in a field. */
+    private void addHeirsByReference(LazyPath layer) {
+        if (layer.hasKey() && layering.layerContainers.contains(layer.field())) {
+            layering.referrers.of(tree, layer).forEach(this::addIfHeir);
         }
+    }
+
+    /** Adds the children of the layer whose types inherit from their parent. */
+    private void addInheritingChildren(LazyPath layer) {
         for (ChildField field : layer.type().children()) {
-            Node node = layering.naming(new LayerSource.Parent()).contains(field.type()) ? layer.in(tree) : null;
+            Node node = layering.heirTypesWith(new LayerSource.Parent()).contains(field.type()) ? layer.in(tree) : null;
             if (node != null && field.isContainer()) {
                 node.containerOrEmpty(field)
                         .entries(null)
-                        .forEachRemaining(child -> add(layer.child(field, child.key())));
+                        .forEachRemaining(child -> addIfHeir(layer.child(field, child.key())));
             } else if (node != null) {
-                add(layer.child(field, null));
+                addIfHeir(layer.child(field, null));
             }
         }
     }
 
-    private void add(LazyPath place) {
+    private void addIfHeir(LazyPath place) {
         if (layering.heirs.containsKey(place.type()) && heirs.add(place)) {
             memory.add(HEAP_PER_HEIR_BYTES);
-            follow(place);
+            enqueueIfLayer(place);
         }
     }
 }

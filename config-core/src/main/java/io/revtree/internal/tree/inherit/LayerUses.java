@@ -56,7 +56,7 @@ public final class LayerUses {
             return;
         }
         Map<List<Object>, Count> alike = new LinkedHashMap<>();
-        for (LazyPath found : new HeirSearch(tree.layering, tree.stored).of(place)) {
+        for (LazyPath found : HeirSearch.ofLayer(tree.layering, tree.stored, place)) {
             EffectiveNode heir = tree.heir(found);
             if (heir != null && heir.chain.visited.contains(place) && counts.test(heir)) {
                 alike.computeIfAbsent(likeness(tree.layering, heir), first -> new Count())

@@ -66,10 +66,10 @@ public final class Layering {
     final Set<NodeType> leadingToHeirs = new HashSet<>();
 
     /** The numbers of the fields that matter to heirs, for each type of layer. */
-    final Map<NodeType, Set<Integer>> passed = new HashMap<>();
+    final Map<NodeType, Set<Integer>> fieldsForHeirs = new HashMap<>();
 
     /** The containers whose children become layers by a reference. */
-    final Set<ChildField> referred = new HashSet<>();
+    final Set<ChildField> layerContainers = new HashSet<>();
 
     final NodeWalk layerWalk;
     private final MarkedFields unique;
@@ -89,7 +89,7 @@ public final class Layering {
         List<NodeType> all = NodeWalk.typesFrom(root);
         all.stream()
                 .filter(type -> declared.isLayer(type.fullName()))
-                .forEach(type -> passed.put(type, new HashSet<>()));
+                .forEach(type -> fieldsForHeirs.put(type, new HashSet<>()));
         for (NodeType type : all) {
             List<LayerSource> sources = declared.layers().getOrDefault(type.fullName(), List.of()).stream()
                     .map(name -> source(schema, type, name, all))
@@ -110,7 +110,7 @@ public final class Layering {
         all.stream()
                 .filter(type -> NodeWalk.typesFrom(type).stream().anyMatch(heirs::containsKey))
                 .forEach(leadingToHeirs::add);
-        this.layerWalk = new NodeWalk(root, passed::containsKey);
+        this.layerWalk = new NodeWalk(root, fieldsForHeirs::containsKey);
     }
 
     private LayerSource source(TreeSchema schema, NodeType heir, String name, List<NodeType> all) {
@@ -128,14 +128,14 @@ public final class Layering {
         FieldDescriptor field = heir.descriptor().findFieldByName(name);
         RefersToPath path =
                 new RefersToPath(Objects.requireNonNull(schema.references().get(field.getFullName())));
-        referred.addAll(path.targets(heir, all, problemOfRules -> {}));
-        passed.getOrDefault(heir, new HashSet<>()).add(field.getNumber());
+        layerContainers.addAll(path.targets(heir, all, problemOfRules -> {}));
+        fieldsForHeirs.getOrDefault(heir, new HashSet<>()).add(field.getNumber());
         return new LayerSource.Referred(field, path);
     }
 
     private Map<NodeType, Map<Integer, Integer>> numbers(Inheritance declared, NodeType heir) {
         Map<NodeType, Map<Integer, Integer>> numbers = new HashMap<>();
-        passed.forEach((layer, fields) -> declared.pairs().stream()
+        fieldsForHeirs.forEach((layer, fields) -> declared.pairs().stream()
                 .filter(pair -> isOf(heir, pair.heir()) && isOf(layer, pair.layer()))
                 .forEach(pair -> {
                     fields.add(pair.layer().getNumber());
@@ -156,17 +156,17 @@ public final class Layering {
 
     /** Returns whether any node could name a place as its layer. */
     boolean canBeLayer(LazyPath place) {
-        return passed.containsKey(place.type())
+        return fieldsForHeirs.containsKey(place.type())
                 && (!place.hasKey()
                         || !place.type().children().isEmpty()
-                        || referred.contains(place.field())
-                        || !naming(new LayerSource.Fixed(place)).isEmpty());
+                        || layerContainers.contains(place.field())
+                        || !heirTypesWith(new LayerSource.Fixed(place)).isEmpty());
     }
 
     /** Returns whether a field is passed on, is inherited, names layers, or may hide an inherited member of its oneof. */
     boolean takesPart(NodeType type, int number) {
         FieldDescriptor field = type.descriptor().findFieldByNumber(number);
-        return passed.getOrDefault(type, Set.of()).contains(number)
+        return fieldsForHeirs.getOrDefault(type, Set.of()).contains(number)
                 || (field != null && field.getRealContainingOneof() != null)
                 || heir(type).numbers().values().stream().anyMatch(each -> each.containsValue(number))
                 || heir(type).sources().stream()
@@ -175,7 +175,7 @@ public final class Layering {
     }
 
     /** Returns the types that have a source of layers. */
-    Set<NodeType> naming(LayerSource source) {
+    Set<NodeType> heirTypesWith(LayerSource source) {
         return bySource.getOrDefault(source, Set.of());
     }
 
