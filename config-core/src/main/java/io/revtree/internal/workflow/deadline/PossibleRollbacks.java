@@ -172,14 +172,12 @@ record PossibleRollbacks(Repository repository, HistoryIndex history, Branch bra
         Tree to = after;
         if (!commits.isEmpty()) {
             List<CommitObject> later = commits.subList(1, commits.size());
-            RollbackTree replayed = new RollbackTree(repository, history, branch, commits.get(0), later, schema);
-            replayed.replayTo(head.commit());
-            if (replayed.done() != null) {
-                return withRollbacks(later, before, after);
+            RollbackCursor cursor = new RollbackCursor(repository, history, branch, commits.get(0), later);
+            if (!(cursor.moveTo(head.commit(), schema) instanceof RollbackTree tree)) {
+                return withRollbacks(later, before, after); // that rollback has landed
             }
-            from = replayed.rolledBack(before);
-            replayed.follow(before, after);
-            to = replayed.rolledBack(after);
+            from = tree.rolledBack(before);
+            to = tree.rolledBackAfter(before, after);
         }
         return repository
                 .checks()

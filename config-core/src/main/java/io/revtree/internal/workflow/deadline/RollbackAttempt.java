@@ -30,12 +30,11 @@ final class RollbackAttempt implements CommitAttempt {
     private static final int BEHIND_MAX = 100;
 
     private final Repository repository;
-    private final HistoryIndex history;
     private final DeadlineRecords records;
     private final Branch branch;
     private final Entry entry;
     private final CommitObject target;
-    private @Nullable RollbackTree replayed;
+    private final RollbackCursor cursor;
     private volatile @Nullable CommitObject done;
     private volatile boolean isMerged;
     private volatile long absentAt;
@@ -48,11 +47,11 @@ final class RollbackAttempt implements CommitAttempt {
             Entry entry,
             CommitObject target) {
         this.repository = repository;
-        this.history = history;
         this.records = records;
         this.branch = branch;
         this.entry = entry;
         this.target = target;
+        this.cursor = new RollbackCursor(repository, history, branch, target, List.of());
     }
 
     /** Returns the commit that rolled the target back, whoever made it; null if the target is a merge that somebody has made for good. */
@@ -81,20 +80,21 @@ final class RollbackAttempt implements CommitAttempt {
 
     @Override
     public BranchUpdate onto(BranchHead head) {
-        RollbackTree tree = treeAt(head);
+        RollbackCursor.Result result = moveTo(head);
         isMerged = done == null
                 && !entry.getMerged().isEmpty()
                 && repository
                         .commits()
                         .with(branch.unpublished())
                         .descendsFrom(head.commit(), repository.commits().read(RecordIds.id(entry.getMerged())));
-        if (done != null || isMerged) {
+        if (isMerged || !(result instanceof RollbackTree tree)) {
             return new BranchUpdate.Change(head.tree());
         }
         String failure = entry.getFailedTarget().isEmpty()
                 ? ""
                 : "\n\nThe target was " + DeadlineRecords.line(entry.getFailedTarget(), 500);
-        String body = failure + tree.stays().under("Later commits have changed these places, which stay as they are:");
+        String body =
+                failure + tree.overwritten().under("Later commits have changed these places, which stay as they are:");
         return new BranchUpdate.DeadlineEnd(tree.treeFor(head), null, findings -> body + violations(findings));
     }
 
@@ -113,31 +113,20 @@ final class RollbackAttempt implements CommitAttempt {
         long before;
         do {
             before = behind;
-            long reached = treeAt(branch.refresh()).sequence();
+            long reached = moveTo(branch.refresh()).reached().sequence();
             behind = branch.refresh().commit().sequence() - reached;
         } while (done == null && behind > BEHIND_MAX && behind < before - before / 4);
     }
 
-    private RollbackTree treeAt(BranchHead head) {
+    private RollbackCursor.Result moveTo(BranchHead head) {
         boolean isStored = head == branch.head();
-        RollbackTree tree = replayed;
-        replayed = null; // one that throws is half advanced
-        if (tree == null || !tree.advanceTo(head)) {
-            tree = new RollbackTree(
-                    repository,
-                    history,
-                    branch,
-                    target,
-                    List.of(),
-                    head.commit().schema());
-            boolean unused = tree.advanceTo(head);
-        }
-        replayed = tree;
-        done = tree.done();
+        RollbackCursor.Result result =
+                cursor.moveTo(head.commit(), head.commit().schema());
+        done = result instanceof RollbackCursor.Landed landed ? landed.rollback() : null;
         if (isStored && done == null) {
             absentAt = head.commit().sequence();
         }
-        return tree;
+        return result;
     }
 
     /** Notes in the record that the rollback may land, so that the commit cannot be confirmed after a veto. */
