@@ -2,7 +2,7 @@ package io.revtree.cli.infer;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
-import io.revtree.internal.proto.json.Literals;
+import io.revtree.internal.proto.json.NonStringLiterals;
 import io.revtree.internal.proto.json.UntypedScalar;
 import java.math.BigInteger;
 import java.util.EnumSet;
@@ -114,7 +114,7 @@ enum ValueTrait {
             if (!traits.contains(NON_LITERAL) && isNonLiteral(typed.getAsString())) {
                 traits.add(NON_LITERAL);
             }
-            if (!Literals.isLiteral(typed.getAsString())) {
+            if (!NonStringLiterals.isLiteral(typed.getAsString())) {
                 traits.add(CERTAIN_TEXT);
             } else {
                 traits.addAll(

@@ -11,7 +11,7 @@ import io.revtree.cli.draft.ChildPaths;
 import io.revtree.cli.draft.InferredNames;
 import io.revtree.cli.terminal.UsageFault;
 import io.revtree.internal.bridge.PathDeclaration;
-import io.revtree.internal.proto.json.Literals;
+import io.revtree.internal.proto.json.NonStringLiterals;
 import io.revtree.service.table.Cells;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ public final class LayerReferences {
                     hasOther |= !value.isJsonNull();
                 } else if (!scalar.getAsString().isEmpty()) {
                     keys.add(scalar.getAsString());
-                    hasText |= scalar.isString() || !Literals.isLiteral(scalar.getAsString());
+                    hasText |= scalar.isString() || !NonStringLiterals.isLiteral(scalar.getAsString());
                 }
             }
         }

@@ -21,7 +21,7 @@ public final class FileForm {
         return isSet(field.getOptions(), Options.fileName);
     }
 
-    /** Returns whether files have the {@link Literals} of a field, or of the values of a map, without quotes. */
+    /** Returns whether files have the {@link NonStringLiterals} of a field, or of the values of a map, without quotes. */
     public static boolean isUnquoted(FieldDescriptor field) {
         Descriptor owner = field.getContainingType();
         return owner.getOptions().getMapEntry()

@@ -32,7 +32,7 @@ public interface JsonSink {
     /**
      * Writes a name without quotes, if the syntax allows that.
      *
-     * @param literal an integer, or another of the {@link Literals}
+     * @param literal an integer, or another of the {@link NonStringLiterals}
      */
     default void unquotedName(String literal) {
         name(literal);
@@ -41,10 +41,10 @@ public interface JsonSink {
     /**
      * Writes a value without quotes, if the syntax allows that.
      *
-     * @param literal one of the {@link Literals}
+     * @param literal one of the {@link NonStringLiterals}
      */
     default void unquoted(String literal) {
-        scalar(Literals.json(literal));
+        scalar(NonStringLiterals.json(literal));
     }
 
     /**

@@ -189,7 +189,7 @@ final class MessageWriter {
 
     private void writeName(FieldDescriptor field) {
         String name = name(field);
-        if (form.isNative() && Literals.isSymbol(name)) {
+        if (form.isNative() && NonStringLiterals.isSymbol(name)) {
             out.unquotedName(name);
         } else {
             out.name(name);
@@ -227,7 +227,7 @@ final class MessageWriter {
             write((Message) value);
         } else if (value instanceof String text
                 && form.isNative()
-                && Literals.isLiteral(text)
+                && NonStringLiterals.isLiteral(text)
                 && FileForm.isUnquoted(field)) {
             out.unquoted(text);
         } else if (value instanceof Long && hasPlainNumbers(field)) {

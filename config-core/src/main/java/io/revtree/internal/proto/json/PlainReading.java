@@ -39,7 +39,7 @@ final class PlainReading {
     static boolean alters(FieldDescriptor field, JsonPrimitive json) {
         return switch (field.getJavaType()) {
             case STRING ->
-                Literals.isLiteral(json.getAsString())
+                NonStringLiterals.isLiteral(json.getAsString())
                         ? json.isString() == FileForm.isUnquoted(field)
                         : UntypedScalar.isNull(json);
             case INT, LONG, BOOLEAN -> json.isString();
