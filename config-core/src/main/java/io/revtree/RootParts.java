@@ -38,7 +38,8 @@ record RootParts(
         BranchWatchers watches = new BranchWatchers(repository);
         ProposalRecords proposals = new ProposalRecords(
                 repository, (name, grace) -> RootBranches.delete(repository, branches, watches, name, grace));
-        InstanceContext.Views views = (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
+        InstanceContext.Views views =
+                (commit, tree, hooks) -> new ConfigSnapshot(repository, index, commit, tree, hooks);
         Ledgers ledgers = new Ledgers(repository, branches, views);
         StoredFolders folders = new StoredFolders(repository);
         // Deadlines come last, since their records copy the errors of reconcilers.

@@ -52,7 +52,7 @@ class BridgeTest {
                     "AgentEdit",
                     "AgentSettings",
                     "Assignment",
-"SoakedWave",
+                    "SoakedWave",
                     "CallEnding",
                     "CallLimits",
                     "DeclaredReads",

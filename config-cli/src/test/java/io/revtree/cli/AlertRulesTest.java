@@ -169,7 +169,8 @@ class AlertRulesTest {
                 .register(worker, "push", "/adapters/*", "lab", Adapter.class, InstanceOptions.STORED, null)
                 .edit(
                         true,
-                        edit -> edit.drift().observations("", 1, path -> false)
+                        edit -> edit.drift()
+                                .observations("", 1, path -> false)
                                 .forEach(look -> edit.drift().observed(look, "edited by hand", false)));
         expect("reconciler_drifted{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning", "RevtreeTargetDrifted");
         change(lab);
@@ -191,7 +192,13 @@ class AlertRulesTest {
     private void haltARollout() {
         Bridge.CORE
                 .register(
-                        worker, "push", "/adapters/*", "lab", Adapter.class, InstanceOptions.STORED.withWaves("1"), null)
+                        worker,
+                        "push",
+                        "/adapters/*",
+                        "lab",
+                        Adapter.class,
+                        InstanceOptions.STORED.withWaves("1"),
+                        null)
                 .edit(true, LedgerEdit::advanceRollouts);
         expect("reconciler_rollouts{reconciler=\"push\"} 1.0", "RevtreeReconcilerNotRunning");
 

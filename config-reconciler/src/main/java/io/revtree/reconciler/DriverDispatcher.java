@@ -2,11 +2,11 @@ package io.revtree.reconciler;
 
 import io.revtree.ConfigRoot;
 import io.revtree.ReconcilerException;
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.reconciler.Call.Outcome;
 import io.revtree.reconciler.internal.engine.Dispatcher;
 import io.revtree.reconciler.internal.engine.Engine;
@@ -146,12 +146,6 @@ final class DriverDispatcher implements Dispatcher {
         private final long tenure;
         private final Selection urgent;
         private final Selection selected;
-        private boolean begins;
-        private List<Assignment> urgentRetries = List.of();
-        private List<Assignment> urgentFresh = List.of();
-        private List<Assignment> retries = List.of();
-        private List<Assignment> fresh = List.of();
-        private List<Assignment> observations = List.of();
 
         DriverBatch(long tenure, Selection urgent, Selection selected) {
             this.tenure = tenure;
@@ -165,35 +159,34 @@ final class DriverDispatcher implements Dispatcher {
         }
 
         @Override
-        public void recordOutcomes(LedgerEdit edit) {
+        public CallStep recordOutcomes(LedgerEdit edit) {
             unrecorded.forEach(outcome -> outcome.edit().accept(edit));
+            return holdsLease -> holdsLease ? beginCalls(edit) : DriverDispatcher.this::forgetOutcomes;
         }
 
-        @Override
-        public void beginCalls(LedgerEdit edit, boolean holdsLease) {
+        private Runnable beginCalls(LedgerEdit edit) {
             Duration timeout = settings.limits().timeout();
-            begins = holdsLease && !edit.brakes().isPaused();
-            urgentRetries = holdsLease ? edit.calls().begin(urgent.retries(), timeout) : List.of();
-            urgentFresh = holdsLease ? edit.calls().begin(urgent.fresh(), timeout) : List.of();
-            retries = begins ? edit.calls().begin(selected.retries(), timeout) : List.of();
-            fresh = begins ? edit.calls().begin(selected.fresh(), timeout) : List.of();
-            observations = begins && sweep != null && selected.observations() > 0
-                    ? edit.drift().observations(sweep.position(), selected.observations(), calls::has)
+            boolean isPaused = edit.brakes().isPaused();
+            Selection ordinary = isPaused ? Selection.NONE : selected;
+            List<Assignment> urgentRetries = edit.calls().begin(urgent.retries(), timeout);
+            List<Assignment> urgentFresh = edit.calls().begin(urgent.fresh(), timeout);
+            List<Assignment> retries = edit.calls().begin(ordinary.retries(), timeout);
+            List<Assignment> fresh = edit.calls().begin(ordinary.fresh(), timeout);
+            List<Assignment> observations = sweep != null && ordinary.observations() > 0
+                    ? edit.drift().observations(sweep.position(), ordinary.observations(), calls::has)
                     : List.of();
-        }
-
-        @Override
-        public void committed() {
-            forgetOutcomes();
-            start(urgentRetries, false);
-            start(urgentFresh, true);
-            start(retries, false);
-            start(fresh, true);
-            start(observations, false);
-            rate.take(retries.size() + fresh.size() + observations.size());
-            if (begins && sweep != null) {
-                sweep.passed(observations, selected.observations());
-            }
+            return () -> {
+                forgetOutcomes();
+                start(urgentRetries, false);
+                start(urgentFresh, true);
+                start(retries, false);
+                start(fresh, true);
+                start(observations, false);
+                rate.take(retries.size() + fresh.size() + observations.size());
+                if (!isPaused && sweep != null) {
+                    sweep.passed(observations, selected.observations());
+                }
+            };
         }
 
         private void start(List<Assignment> assignments, boolean isFresh) {

@@ -1,9 +1,9 @@
 package io.revtree.reconciler;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot.Kind;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.reconciler.internal.engine.Ranking;
 import java.time.Clock;
 import java.time.Duration;
@@ -85,7 +85,7 @@ final class DueQueue {
         /** The fresh targets that go first, because the first call of their move may have wiped their devices. */
         private final Set<String> arrivals = new LinkedHashSet<>();
 
-        /** The fresh targets that go next, so that the way back does not wait for a large wave. They are in {@link #fresh} too. */
+        /** The fresh targets that go next, so that a revert does not wait for a large wave. They are in {@link #fresh} too. */
         private final Set<String> freed = new LinkedHashSet<>();
 
         /** Those of the {@link #additions} that join them. */

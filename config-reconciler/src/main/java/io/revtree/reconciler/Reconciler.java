@@ -4,9 +4,9 @@ import com.google.protobuf.Message;
 import io.revtree.ConfigRoot;
 import io.revtree.NodePattern;
 import io.revtree.internal.bridge.Bridge;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.CallLimits;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.reconciler.internal.engine.Engine;
 import io.revtree.reconciler.internal.engine.ProgramDriver;
@@ -373,7 +373,7 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
-         * Sets how many carriers of a change, in all its waves together, may fail without halting it.
+         * Sets how many targets may fail with a change, in all its waves together, without halting it.
          *
          * @param targets 0 by default
          * @return this builder
@@ -396,7 +396,7 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
-         * Lets calls begin only in some hours, except those on the way back.
+         * Lets calls begin only in some hours, except those that give a target values back which it had passed with.
          *
          * @param hours the days, the hours and a time zone, such as {@code Sat 02:00-04:00 Europe/Lisbon}; without days, every day
          * @return this builder

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Campus;
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.TargetStatus.State;
 import io.revtree.store.KvStore;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
-import io.revtree.internal.workflow.reconciler.settings.DeclaredReads;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.settings.DeclaredReads;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.reconciler.Reconciler.OnDrift;
 import io.revtree.status.TargetStatus.State;
@@ -71,7 +71,8 @@ class DriftTest extends Campuses {
         ledger.edit(false, edit -> {
             edit.repeatOutdatedCalls();
             edit.calls().begin(List.of(path("s0"), path("s1")), HANG).forEach(edit.calls()::succeeded);
-            edit.drift().observed(edit.drift().observations("", 1, path -> false).get(0), "has another VLAN", false);
+            edit.drift()
+                    .observed(edit.drift().observations("", 1, path -> false).get(0), "has another VLAN", false);
         });
 
         registerProgram(root, true).edit(false, LedgerEdit::repeatOutdatedCalls);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
@@ -111,7 +111,9 @@ class IdentityTest extends Campuses {
         Run run = new Run(create(0), "none").take("put a 1, begin a");
         Assignment frozen = Objects.requireNonNull(run.open.remove("a"));
         assertThat(frozen.readWanted(null)).isNotNull();
-        run.take("all, replace a b, all").ledger.edit(false, edit -> edit.calls().abandoned(frozen));
+        run.take("all, replace a b, all")
+                .ledger
+                .edit(false, edit -> edit.calls().abandoned(frozen));
 
         assertThat(status(run.root, "b").state()).isEqualTo(TargetStatus.State.DUE);
     }

@@ -429,7 +429,11 @@ class MovedTargetsTest extends Campuses {
 
     private static void end(Ledger ledger, Assignment call, boolean succeeds) {
         var unused = call.readWanted(null);
-        ledger.edit(false, succeeds ? edit -> edit.calls().succeeded(call) : edit -> edit.calls().failed(call, "failed", HANG, true));
+        ledger.edit(
+                false,
+                succeeds
+                        ? edit -> edit.calls().succeeded(call)
+                        : edit -> edit.calls().failed(call, "failed", HANG, true));
     }
 
     @Test

@@ -9,14 +9,14 @@ import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.tree.object.ObjectReader;
-import io.revtree.internal.workflow.reconciler.input.Read;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.input.Read;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
-import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.internal.workflow.reconciler.ledger.VisibleReconcilers;
 import io.revtree.internal.workflow.reconciler.report.Progress;
+import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import java.util.ArrayList;
@@ -35,7 +35,8 @@ class ProgressTest extends Campuses {
 
     private final ConfigRoot root = create(3);
     private final Ledgers ledgers = ((VisibleReconcilers) root.reconcilers()).ledgers();
-    private final Ledger ledger = ledgers.register("push", SWITCHES, "main", Switch.class, InstanceOptions.STORED, null);
+    private final Ledger ledger =
+            ledgers.register("push", SWITCHES, "main", Switch.class, InstanceOptions.STORED, null);
 
     @BeforeEach
     void applyAll() {
@@ -141,7 +142,8 @@ class ProgressTest extends Campuses {
         CommitObject commit = vlan("s0", 2);
         apply("s0");
 
-        edit(edit -> edit.drift().observed(edit.drift().observations("", 1, path -> false).get(0), "has the VLAN 7", false));
+        edit(edit -> edit.drift()
+                .observed(edit.drift().observations("", 1, path -> false).get(0), "has the VLAN 7", false));
 
         assertThat(status(root).drifted()).isEqualTo(1);
         assertThat(progress(commit)).isEqualTo(APPLIED);

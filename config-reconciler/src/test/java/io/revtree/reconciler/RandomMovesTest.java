@@ -7,8 +7,8 @@ import io.revtree.ConfigRoot;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
@@ -206,7 +206,8 @@ class RandomMovesTest extends Campuses {
                         .isLessThan(20);
                 root.reconcilers().retryAll("push");
                 NAMES.stream().filter(name -> !open.containsKey(name)).forEach(this::begin);
-                List.copyOf(open.keySet()).forEach(name -> end(name, (edit, call) -> edit.calls().succeeded(call)));
+                List.copyOf(open.keySet())
+                        .forEach(name -> end(name, (edit, call) -> edit.calls().succeeded(call)));
             }
             assertThat(devices.values())
                     .as("%s: %s", label, steps)

@@ -2,16 +2,8 @@
  * The capabilities that keep records in side branches. They are part of the core, since no prune or rekey may skip them.
  * The comment of {@code Announcement} explains how a record and its commit survive a crash.
  *
- * <p><b>Reconciler.</b> A reconciler works in rounds, whose steps are in the class comment of {@code Engine} in {@code config-reconciler}.
- * In the same module, {@code Call} runs the driver for one target. In {@code config-core}, {@code HeadComparison} decides which targets
- * need a call, {@code Transitions} is the state machine of each target, {@code Handovers} orders the two calls of a move,
- * and {@code LeaseKeeper} holds the lease that lets only one instance work.
- *
- * <p><b>Roll-out.</b> {@code Loads} computes the changes that each target carries, {@code Planner} chooses and judges the waves, and
- * {@code Carriers} turns its decisions into permits.
- *
- * <p><b>Agent.</b> {@code AgentDispatcher} in {@code config-reconciler} pairs waiting agents with due targets, and {@code AgentEdit} records
- * their calls and reports.
+ * <p><b>Reconciler.</b> The package {@code reconciler} has the ledger, the roll-outs and the agents, and says where to start. {@code LeaseKeeper}
+ * holds the lease that lets only one instance work.
  *
  * <p><b>Confirmed commit.</b> The class comment of {@code Deadlines} lists the steps from the commit to its confirmation or rollback.
  * {@code Recorder} stores the deadline before the commit becomes the head of its branch, and {@code Settler} decides between confirmation

@@ -5,15 +5,15 @@ import io.revtree.ConfigRoot;
 import io.revtree.FaultKind;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.proto.json.JsonCodec;
-import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.call.CallEnding;
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.internal.workflow.reconciler.edit.AgentAssignment;
 import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
 import io.revtree.internal.workflow.reconciler.edit.Assignment;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.internal.engine.Dispatcher;
 import io.revtree.reconciler.internal.engine.Engine;
@@ -196,10 +196,10 @@ public final class AgentDispatcher implements Dispatcher {
     @Override
     public Batch next(long tenure) {
         List<Outcome> timeOuts = new ArrayList<>();
-        List<Consumer<AgentEdit>> sightings;
+        List<Consumer<AgentEdit>> requests;
         try {
-            sightings = attendance.takeEdits(tenure != 0);
-            sightings.addAll(statements.takeEdits());
+            requests = attendance.takeEdits(tenure != 0);
+            requests.addAll(statements.takeEdits());
             schedule.passTime().forEach((path, call) -> timeOuts.add(timeOut(path, call)));
         } catch (RuntimeException e) {
             takeArrived().forEach(outcome -> outcome.result.completeExceptionally(e));
@@ -217,7 +217,7 @@ public final class AgentDispatcher implements Dispatcher {
         }
         // Taken after the agents, so that the loss of a state is recorded before the call that brings it.
         return new AgentBatch(
-                sightings,
+                requests,
                 Stream.concat(takeArrived().stream(), timeOuts.stream()).toList(),
                 present);
     }
@@ -253,73 +253,73 @@ public final class AgentDispatcher implements Dispatcher {
     }
 
     private final class AgentBatch implements Batch {
-        private final List<Consumer<AgentEdit>> sightings;
+        private final List<Consumer<AgentEdit>> requests;
         private final List<Outcome> outcomes;
         private final Map<String, WaitingAgent> agents;
-        private List<Boolean> results = List.of();
-        private List<AgentCall> begun = List.of();
-        private List<String> unchecked = List.of();
-        private @Nullable String alarm;
-        private boolean showsLostCommits;
 
-        AgentBatch(List<Consumer<AgentEdit>> sightings, List<Outcome> outcomes, Map<String, WaitingAgent> agents) {
-            this.sightings = sightings;
+        AgentBatch(List<Consumer<AgentEdit>> requests, List<Outcome> outcomes, Map<String, WaitingAgent> agents) {
+            this.requests = requests;
             this.outcomes = outcomes;
             this.agents = agents;
         }
 
         @Override
         public boolean isEmpty() {
-            return sightings.isEmpty() && outcomes.isEmpty() && agents.isEmpty();
+            return requests.isEmpty() && outcomes.isEmpty() && agents.isEmpty();
         }
 
         @Override
-        public void recordOutcomes(LedgerEdit edit) {
+        public CallStep recordOutcomes(LedgerEdit edit) {
             AgentEdit steps = edit.agents();
-            sightings.forEach(sighting -> sighting.accept(steps));
-            alarm = steps.statements().raiseAlarm();
-            showsLostCommits = steps.statements().showsLostCommits();
-            results = outcomes.stream().map(outcome -> outcome.edit.test(steps)).toList();
+            requests.forEach(request -> request.accept(steps));
+            String alarm = steps.statements().raiseAlarm();
+            boolean showsLostCommits = steps.statements().showsLostCommits();
+            List<Boolean> results =
+                    outcomes.stream().map(outcome -> outcome.edit.test(steps)).toList();
+            return holdsLease -> {
+                Runnable answerAgents = beginCalls(steps);
+                return () -> {
+                    if (alarm != null) {
+                        LOG.warn("Reconciler {}: {}", ledger.name(), alarm);
+                    }
+                    answerAgents.run();
+                    for (int i = 0; i < outcomes.size(); i++) {
+                        outcomes.get(i).result.complete(results.get(i));
+                    }
+                    if (showsLostCommits) {
+                        ledger.markDriverRecordsAsCopies();
+                    }
+                };
+            };
         }
 
-        @Override
-        public void beginCalls(LedgerEdit edit, boolean holdsLease) {
-            AgentEdit steps = edit.agents();
+        /** Begins the calls for the agents whose statements agree with the records, and returns the step that answers all agents. */
+        private Runnable beginCalls(AgentEdit steps) {
             Map<String, WaitingAgent> checked = new LinkedHashMap<>(agents);
             checked.values().removeIf(agent -> {
                 String stated = agent.statedTarget();
                 return stated != null && !steps.statements().isRecorded(stated, agent.statement);
             });
-            unchecked = agents.keySet().stream()
+            List<String> unchecked = agents.keySet().stream()
                     .filter(path -> !checked.containsKey(path))
                     .toList();
-            begun = steps.begin(checked.keySet(), path -> agent(path).fallBack).stream()
+            List<AgentCall> begun = steps.begin(checked.keySet(), path -> agent(path).fallBack).stream()
                     .filter(each ->
                             steps.handOver(each.call(), agent(each.call().path()).statement))
                     .map(AgentCall::new)
                     .toList();
+            return () -> {
+                // The statement of a long wait may be out of date, so only that of a new request counts.
+                unchecked.forEach(path -> room.leave(agent(path)));
+                begun.forEach(call -> Objects.requireNonNull(agents.remove(call.path()))
+                        .answer
+                        .accept(call));
+                agents.values().forEach(room::enter);
+            };
         }
 
         private WaitingAgent agent(String path) {
             return Objects.requireNonNull(agents.get(path));
-        }
-
-        @Override
-        public void committed() {
-            if (alarm != null) {
-                LOG.warn("Reconciler {}: {}", ledger.name(), alarm);
-            }
-            // The statement of a long wait may be out of date, so only that of a new request counts.
-            unchecked.forEach(path -> room.leave(agent(path)));
-            begun.forEach(call ->
-                    Objects.requireNonNull(agents.remove(call.path())).answer.accept(call));
-            agents.values().forEach(room::enter);
-            for (int i = 0; i < outcomes.size(); i++) {
-                outcomes.get(i).result.complete(results.get(i));
-            }
-            if (showsLostCommits) {
-                ledger.markDriverRecordsAsCopies();
-            }
         }
 
         @Override

@@ -1,8 +1,8 @@
 package io.revtree.reconciler.internal.agent;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.reconciler.internal.agent.WaitingRoom.Priority;
 import io.revtree.reconciler.internal.engine.Ranking;
 import io.revtree.reconciler.internal.engine.RateLimit;

@@ -1,11 +1,11 @@
 package io.revtree.reconciler.internal.agent;
 
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.call.AwaitedRequest;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that agents have made at one server. It records them together once a minute, and at once only those that the records seek.
+ * The requests that agents have made at one server. It records them together once a minute, and at once only those that the records await.
  * A target that the holder of the lease has marked as absent too early is thus soon present again. Thread-safe.
  */
 final class Attendance {
@@ -46,7 +46,7 @@ final class Attendance {
     private final Clock clock;
     private final Map<String, Visit> singles = new LinkedHashMap<>();
     private final Map<List<String>, Visit> patterns = new LinkedHashMap<>();
-    private final NavigableSet<String> sought = new TreeSet<>();
+    private final NavigableSet<String> awaited = new TreeSet<>();
     private Map<String, Sign> found = new LinkedHashMap<>();
     private @Nullable LedgerSnapshot known;
     private long recordNanos = SystemCalls.nanoTime() + RECORD_NANOS;
@@ -88,7 +88,7 @@ final class Attendance {
         } else {
             singles.put(targets, visit);
         }
-        agent.among(sought, "").forEach(path -> found.put(path, new Sign(visit.time, true)));
+        agent.among(awaited, "").forEach(path -> found.put(path, new Sign(visit.time, true)));
         return !found.isEmpty();
     }
 
@@ -98,20 +98,20 @@ final class Attendance {
         known = null;
         Map<String, AwaitedRequest> changes = new LinkedHashMap<>();
         snapshot.awaitedRequestsSince(earlier, changes::put);
-        seek(changes, earlier == null);
+        await(changes, earlier == null);
         known = snapshot;
     }
 
-    private synchronized void seek(Map<String, AwaitedRequest> changes, boolean isAll) {
+    private synchronized void await(Map<String, AwaitedRequest> changes, boolean isAll) {
         if (isAll) {
-            sought.clear();
+            awaited.clear();
         }
         changes.forEach((path, sign) -> {
             if (sign == AwaitedRequest.NOTHING) {
-                sought.remove(path);
+                awaited.remove(path);
                 return;
             }
-            sought.add(path);
+            awaited.add(path);
             Stream.concat(
                             Stream.ofNullable(singles.get(path)),
                             patterns.values().stream().filter(visit -> visit.agent.takes(path)))

@@ -1,10 +1,10 @@
 package io.revtree.reconciler.internal.agent;
 
 import io.revtree.ConfigException;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.internal.workflow.reconciler.edit.AgentEdit;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.StatementCheck;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * costs a transaction. A statement that is dropped here comes again with the agent's next request. Thread-safe.
  */
 final class PendingStatements {
-    private record Suspect(WaitingAgent agent, String path, boolean hasSecondAgent) {}
+    private record Stated(WaitingAgent agent, String path, boolean hasSecondAgent) {}
 
     private final Ledger ledger;
     private final WaitingRoom room;
-    private final Queue<Suspect> suspects = new LinkedBlockingQueue<>();
+    private final Queue<Stated> differing = new LinkedBlockingQueue<>();
     private volatile @Nullable LedgerSnapshot known;
 
     PendingStatements(Ledger ledger, WaitingRoom room) {
@@ -41,20 +41,20 @@ final class PendingStatements {
             return false;
         }
         LedgerSnapshot mirror = known;
-        Suspect suspect = new Suspect(agent, path, hasSecondAgent);
-        return (mirror == null || find(mirror, suspect) != null) && suspects.add(suspect);
+        Stated stated = new Stated(agent, path, hasSecondAgent);
+        return (mirror == null || find(mirror, stated) != null) && differing.add(stated);
     }
 
     boolean hasEdits() {
-        return known != null && !suspects.isEmpty();
+        return known != null && !differing.isEmpty();
     }
 
     /** Returns the edits for the next transaction. */
     List<Consumer<AgentEdit>> takeEdits() {
         LedgerSnapshot mirror = known;
         List<Consumer<AgentEdit>> edits = new ArrayList<>();
-        for (int left = suspects.size(); mirror != null && left > 0; left--) {
-            Suspect next = suspects.remove();
+        for (int left = differing.size(); mirror != null && left > 0; left--) {
+            Stated next = differing.remove();
             StatementCheck.Finding finding = find(mirror, next);
             if (finding != null && isWaiting(next.agent, next.path)) {
                 edits.add(edit -> edit.statements().record(finding, () -> next.agent.targetsIn(edit)));
@@ -65,9 +65,9 @@ final class PendingStatements {
     }
 
     /** A mirror that cannot be read must not fail the round that replaces it. */
-    private StatementCheck.@Nullable Finding find(LedgerSnapshot mirror, Suspect suspect) {
+    private StatementCheck.@Nullable Finding find(LedgerSnapshot mirror, Stated stated) {
         try {
-            return ledger.check(mirror, suspect.path, suspect.agent.statement, suspect.hasSecondAgent);
+            return ledger.check(mirror, stated.path, stated.agent.statement, stated.hasSecondAgent);
         } catch (ConfigException | StoreException e) {
             return null;
         }

@@ -20,7 +20,7 @@ final class WaitingRoom {
     enum Priority {
         /** Due because of a rollback. */
         URGENT,
-        /** In need of no wave, as on the way back. */
+        /** The target needs no wave, as after a revert. */
         FREE,
         RETRY,
         FRESH

@@ -1,29 +1,40 @@
 package io.revtree.reconciler.internal.engine;
 
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 
 /**
  * The part of an instance that chooses and makes calls: with a driver in this process, or through agents. Its {@link Engine} calls it in one
- * thread, unless a method says otherwise.
+ * thread, unless a method says otherwise. In each round, the engine takes the {@link #next} batch, commits it in one transaction, and lets the
+ * dispatcher {@link #follow} the result.
  */
 public interface Dispatcher {
 
-    /** The outcomes that one transaction is to record, and the calls that it is to begin. The transaction may run several times. */
+    /**
+     * The outcomes that one transaction is to record, and the calls that it is to begin. Each step returns the next one. The transaction may
+     * run several times, so nothing may happen outside of it before the last step.
+     */
     interface Batch {
 
         boolean isEmpty();
 
-        void recordOutcomes(LedgerEdit edit);
+        CallStep recordOutcomes(LedgerEdit edit);
 
-        /** Records the beginnings, given whether this instance holds the lease also by the records. */
-        void beginCalls(LedgerEdit edit, boolean holdsLease);
-
-        /** Starts the calls that the last run has begun. */
-        void committed();
-
+        /** Notes that the transaction has failed, so that no last step will run. */
         void failed(Throwable fault);
+    }
+
+    /** The second step of a batch, which follows the brakes and the roll-outs. */
+    @FunctionalInterface
+    interface CallStep {
+
+        /**
+         * Records that calls begin, and returns the last step, which starts them after the commit.
+         *
+         * @param holdsLease whether this instance holds the lease, also by the records
+         */
+        Runnable beginCalls(boolean holdsLease);
     }
 
     /** Returns the limits that hold in a transaction. */

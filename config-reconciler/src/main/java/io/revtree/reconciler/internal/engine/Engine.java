@@ -10,11 +10,11 @@ import io.revtree.Registration;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
-import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
-import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
-import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.edit.LedgerEdit;
+import io.revtree.internal.workflow.reconciler.ledger.Ledger;
+import io.revtree.internal.workflow.reconciler.ledger.LedgerSnapshot;
+import io.revtree.internal.workflow.reconciler.settings.CallLimits;
 import io.revtree.reconciler.Reconciler;
 import io.revtree.reconciler.WaveCheck;
 import java.time.Duration;
@@ -329,6 +329,7 @@ public final class Engine {
     private final class Round {
         private final long tenure;
         private final Dispatcher.Batch batch;
+        private Runnable startCalls = () -> {};
         private long recordedLease;
         private long seenSetbacks;
         private long callBefore;
@@ -347,7 +348,7 @@ public final class Engine {
             if (seenSetbacks != recordedSetbacks || callBefore < lastCall) {
                 edit.markAsCopy(lastCall);
             }
-            batch.recordOutcomes(edit);
+            Dispatcher.CallStep calls = batch.recordOutcomes(edit);
             recordedLease = edit.claim(tenure);
             boolean holds = tenure != 0 && recordedLease == tenure && lease.tenure() == tenure;
             CallLimits limits = dispatcher.limits(edit);
@@ -360,7 +361,7 @@ public final class Engine {
                 edit.repeatOutdatedCalls();
                 edit.advanceRollouts();
             }
-            batch.beginCalls(edit, holds);
+            startCalls = calls.beginCalls(holds);
             collects = holds && limits.collectsGarbage() && collector == null && !isStopping && edit.beginsCollection();
             callAfter = edit.lastCall();
         }
@@ -382,7 +383,7 @@ public final class Engine {
             wasUnbraked = unbraked != null;
             lastCall = callAfter;
             recordedSetbacks = seenSetbacks;
-            batch.committed();
+            startCalls.run();
             if (collects) {
                 Thread collecting = SystemCalls.daemon(Engine.this::collectGarbage, "revtree-collector");
                 collector = collecting;

@@ -164,7 +164,9 @@ public final class IdentityRules {
                 records.put(records.state(earlier).after(new TargetEvent.MovedOn(null)));
             }
         }
-        if (!successor.equals(path) && !records.state(path).waits() && !PendingMoves.hasSource(records, records.state(successor))) {
+        if (!successor.equals(path)
+                && !records.state(path).waits()
+                && !PendingMoves.hasSource(records, records.state(successor))) {
             repeat.accept(successor);
             TargetState due = records.state(successor);
             due = due.after(new TargetEvent.MovedFrom(path, due.node().added(), leaver.since(), leaver.sinceTime()));

@@ -83,7 +83,8 @@ public final class MoveRecorder {
         if (old == null || old.move().from().isEmpty()) {
             return "";
         }
-        // The node had not arrived here yet. If the removal at its source is done, the device is unwiped, and belongs to no path.
+        // The node had not arrived here yet. If the removal at its source is done, the device is unwiped, and belongs
+        // to no path.
         boolean isSourceRemoved = !records.state(old.move().from()).move().to().equals(path);
         note(path, new TargetEvent.MovedOn(isSourceRemoved && to.equals(GONE) ? contents.apply(path) : null));
         if (old.move().from().equals(to)) {

@@ -85,7 +85,8 @@ public final class Resealer {
         try {
             for (CommitStep step : sequence < 0 ? List.<CommitStep>of() : timeline.recodingsAfter(sequence, era)) {
                 if (step.before().era() == reached && digest.equals(digests.apply(step.before()))) {
-                    // The digest of damage must never be recorded as applied, or any later damage would count as applied too.
+                    // The digest of damage must never be recorded as applied, or any later damage would count as
+                    // applied too.
                     ByteString next = digests.apply(step.after());
                     digest = next.equals(Read.DAMAGED) ? digest : next;
                     reached = next.equals(Read.DAMAGED) ? reached : step.after().era();
@@ -124,8 +125,7 @@ public final class Resealer {
     /** Returns a pending target of an earlier cursor with the types and the sealing of the head. */
     public TargetState sealed(TargetState row, LedgerCursor earlier) {
         return row.after(new TargetEvent.Resealed(
-                copy -> sealed(row.path(), copy, earlier.era()),
-                text -> error(text, RecordIds.id(earlier.schema()))));
+                copy -> sealed(row.path(), copy, earlier.era()), text -> error(text, RecordIds.id(earlier.schema()))));
     }
 
     /** Returns a copy of a target from an era with the types and the sealing of the head. */

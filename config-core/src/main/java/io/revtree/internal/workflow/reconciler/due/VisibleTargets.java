@@ -59,10 +59,13 @@ public record VisibleTargets(@Nullable SetState root) {
     }
 
     /** Returns the first visible targets as {@link TargetListing#page} does. Places that the caller has nothing of are not read. */
-    public List<String> targetsAt(LedgerRecords records, String place, String after, boolean isPendingOnly, long limit) {
+    public List<String> targetsAt(
+            LedgerRecords records, String place, String after, boolean isPendingOnly, long limit) {
         SetState state = at(place);
         if (root == null || state == null || state.isAll()) {
-            return root != null && state == null ? List.of() : TargetListing.page(records, place, after, isPendingOnly, limit);
+            return root != null && state == null
+                    ? List.of()
+                    : TargetListing.page(records, place, after, isPendingOnly, limit);
         }
         return state.places(ConfigPath.parse(place), PLACES_MAX).stream()
                 .flatMap(each -> firstAt(records, each.toString(), after, isPendingOnly, limit))
@@ -71,7 +74,8 @@ public record VisibleTargets(@Nullable SetState root) {
                 .toList();
     }
 
-    private Stream<String> firstAt(LedgerRecords records, String place, String after, boolean isPendingOnly, long limit) {
+    private Stream<String> firstAt(
+            LedgerRecords records, String place, String after, boolean isPendingOnly, long limit) {
         return Stream.iterate(
                         TargetListing.page(records, place, after, isPendingOnly, PAGE),
                         page -> !page.isEmpty(),

@@ -18,10 +18,17 @@ public record AgentAssignment(Assignment call, AgentSettings settings, boolean i
 
     /** Returns the input of a running call once more, without its reads, given the state of the commit that its agent has fetched. */
     public static AgentAssignment ofFetched(
-            InstanceContext context, LedgerRecords records, TargetState row, CallState.Running call, CommitState state) {
+            InstanceContext context,
+            LedgerRecords records,
+            TargetState row,
+            CallState.Running call,
+            CommitState state) {
         CallState.Fetched fetched = Objects.requireNonNull(call.fetched());
         var attempt = new Assignment.Attempt(
-                call.number(), row.trouble().attempts(), false, records.callFormat().isNative());
+                call.number(),
+                row.trouble().attempts(),
+                false,
+                records.callFormat().isNative());
         CallLimits limits = records.settings().requireAgents().settings().limits();
         return new AgentAssignment(
                 new Assignment(context, state, records.result(row.path()), row, attempt, true),

@@ -39,7 +39,7 @@ public final class AgentEdit {
     private final TargetEdits edit;
     private final CallRecorder calls;
     private final LedgerRecords records;
-    
+
     private final AgentSettings settings;
     private final StatementEdit statements;
     private final long now;
@@ -70,7 +70,9 @@ public final class AgentEdit {
         List<String> free = paths.stream()
                 .filter(path -> !records.state(path).isRunning())
                 .limit(Math.max(
-                        0, settings.limits().concurrency() - records.targets().counts().fetched()))
+                        0,
+                        settings.limits().concurrency()
+                                - records.targets().counts().fetched()))
                 .toList();
         Duration timeout = settings.limits().timeout().plus(TRANSIT);
         var state = new CallState.Fetched(
@@ -86,9 +88,10 @@ public final class AgentEdit {
                         ? timeout
                         : timeout.plus(fallBacks.apply(call.path())),
                 state);
-        records.counter().countForRate(begun.stream()
-                                .filter(call -> !records.state(call.path()).isUrgent())
-                                .count());
+        records.counter()
+                .countForRate(begun.stream()
+                        .filter(call -> !records.state(call.path()).isUrgent())
+                        .count());
         return begun.stream()
                 .map(call -> new AgentAssignment(call, settings, isRollback.test(call)))
                 .toList();
@@ -100,8 +103,7 @@ public final class AgentEdit {
      */
     public boolean handOver(Assignment call, AgentStatement agent) {
         String path = call.path();
-        AgentVerdict loss =
-                StatementCheck.lostEffect(records.agents().callFacts(path), agent);
+        AgentVerdict loss = StatementCheck.lostEffect(records.agents().callFacts(path), agent);
         if (loss == null) {
             records.agents().noteFetch(path, agent.isLasting(), agent.effects());
         } else {
@@ -119,7 +121,7 @@ public final class AgentEdit {
      */
     public boolean end(
             String path, long number, @Nullable Assignment call, CallEnding ending, String error, boolean isOfDevice) {
-        
+
         TargetState row = records.state(path);
         CallResult last = records.result(path);
         boolean isOpen = row.isRunning(number);
@@ -164,7 +166,9 @@ public final class AgentEdit {
     private void noteEnded(String path, long number, @Nullable Assignment call, CallEnding ending) {
         CallResult result = records.result(path);
         if (result != null) {
-            ByteString commit = call == null ? result.agentCall().commit() : StatementCheck.shortened(call.commit().toString());
+            ByteString commit = call == null
+                    ? result.agentCall().commit()
+                    : StatementCheck.shortened(call.commit().toString());
             records.results().replace(result.with(new CallResult.AgentCall(number, commit, ending)));
         } else if (records.pending(path) != null) { // the node has returned during its removal
             records.agents().noteUnrecordedCalls(path, number);
@@ -223,7 +227,9 @@ public final class AgentEdit {
     public void seen(String path, Instant time, boolean isNew) {
         if (records.agents().has(path) || records.result(path) != null || records.pending(path) != null) {
             records.agents().seen(path, CommitObject.micros(time), isNew);
-            edit.rollouts().filter(sync -> isNew).ifPresent(sync -> sync.planner().handle(path, RolloutEvent.OfDevice.PROBE_ANSWERED));
+            edit.rollouts()
+                    .filter(sync -> isNew)
+                    .ifPresent(sync -> sync.planner().handle(path, RolloutEvent.OfDevice.PROBE_ANSWERED));
         }
     }
 

@@ -10,20 +10,19 @@ import java.util.stream.Stream;
  * also the stored name of its verdict, which earlier releases read too, and must not be reworded.
  */
 enum AgentVerdict {
-        AGREES(""),
-        NO_FILE(
-                "the agent was restarted without its --out, and gets no calls; correct its command, or accept that with revtree retry NAME PATH"),
-        NO_PROGRAM(
-                "the agent was restarted without its program, and gets no calls; correct its command, or accept that with revtree retry NAME PATH"),
-        GAINED_EFFECT("the agent has gained an --out or a program since its last call; revtree retry repeats the call"),
-        CHANGED_FILE(
-                "the agent's file has changed since its last call, in content, group or mode, or the agent runs another command; revtree retry repeats the call"),
-        MISSED_CALL(
-                "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
-        TWO_AGENTS(
-                "two agents serve this target, and each call reaches only one; stop the other, and run revtree retry"),
-        UNKNOWN_CALL(
-                "held, since the agent has had a call that this tree does not know, as after a restore or with a wrong store; if the tree is right, run revtree retry, after a restore also for the reconcilers with drivers");
+    AGREES(""),
+    NO_FILE(
+            "the agent was restarted without its --out, and gets no calls; correct its command, or accept that with revtree retry NAME PATH"),
+    NO_PROGRAM(
+            "the agent was restarted without its program, and gets no calls; correct its command, or accept that with revtree retry NAME PATH"),
+    GAINED_EFFECT("the agent has gained an --out or a program since its last call; revtree retry repeats the call"),
+    CHANGED_FILE(
+            "the agent's file has changed since its last call, in content, group or mode, or the agent runs another command; revtree retry repeats the call"),
+    MISSED_CALL(
+            "the agent lacks the last call: its host was restored or reinstalled, it has another --out, or two agents serve this target; revtree retry sends the state again"),
+    TWO_AGENTS("two agents serve this target, and each call reaches only one; stop the other, and run revtree retry"),
+    UNKNOWN_CALL(
+            "held, since the agent has had a call that this tree does not know, as after a restore or with a wrong store; if the tree is right, run revtree retry, after a restore also for the reconcilers with drivers");
 
     private final String storedText;
 

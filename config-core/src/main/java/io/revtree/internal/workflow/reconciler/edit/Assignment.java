@@ -271,7 +271,8 @@ public final class Assignment {
      */
     private void refuseMisread(Supplier<Read> read) {
         if (!isForAgent) {
-            ProgramFit fit = context.repository().programSchema().fitTo(state.commit().schema());
+            ProgramFit fit =
+                    context.repository().programSchema().fitTo(state.commit().schema());
             refuse(read, fit.dropped(), "a migration has dropped", "without the field");
             refuse(read, fit.renumbered(), "has another number in the stored schema", "with that number");
         }

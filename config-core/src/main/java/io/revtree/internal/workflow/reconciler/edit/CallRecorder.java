@@ -62,7 +62,8 @@ public final class CallRecorder {
             return List.of();
         }
         head.readAhead(paths, records);
-        // A target that is still recorded as running has lost its call. Its permit may be for a state that the head no longer has.
+        // A target that is still recorded as running has lost its call. Its permit may be for a state that the head no
+        // longer has.
         List<TargetState> lost = paths.stream()
                 .map(records::state)
                 .filter(row -> records.hasWaves() && row.isRunning())
@@ -165,7 +166,8 @@ public final class CallRecorder {
                 backoff == null ? 0 : after(backoff),
                 isOfDevice);
         apply(old, failure, () -> records.results().put(path, result, firstAfter(call)));
-        targets.rollouts().ifPresent(sync -> sync.ended(path, backoff == null ? OfDevice.CALL_REFUSED : OfDevice.STALE));
+        targets.rollouts()
+                .ifPresent(sync -> sync.ended(path, backoff == null ? OfDevice.CALL_REFUSED : OfDevice.STALE));
     }
 
     /** Records that a call has not reached its device. The call must be one that {@link Assignment#mayBeAbsent}. */

@@ -73,7 +73,11 @@ final class HeadComparison {
     private final List<String> appeared = new ArrayList<>();
 
     HeadComparison(
-            Repository repository, LedgerRecords records, CommitState head, MoveHistory.Merges merges, DeadlineGuard deadlines) {
+            Repository repository,
+            LedgerRecords records,
+            CommitState head,
+            MoveHistory.Merges merges,
+            DeadlineGuard deadlines) {
         this.repository = repository;
         this.records = records;
         this.timeline = new Timeline(repository, head);
@@ -83,7 +87,8 @@ final class HeadComparison {
         this.resealer = new Resealer(repository, timeline);
         ResealedAncestors ancestors = new ResealedAncestors(repository, head);
         this.rollbacks = new RollbackCheck(records, timeline, ancestors, deadlines);
-        this.rollouts = records.hasWaves() ? Optional.of(new RolloutSync(records, timeline, ancestors, rollbacks, repository.now()))
+        this.rollouts = records.hasWaves()
+                ? Optional.of(new RolloutSync(records, timeline, ancestors, rollbacks, repository.now()))
                 : Optional.empty();
         this.pattern = TargetPattern.parse(records.settings().pattern());
         this.moves = new MoveHistory(repository, pattern, head, merges);
@@ -113,7 +118,12 @@ final class HeadComparison {
      */
     void run(Function<BlobId, @Nullable CommitState> known) {
         CommitObject commit = head.commit();
-        LedgerCursor next = new LedgerCursor(RecordIds.bytes(commit.id()), commit.sequence(), RecordIds.bytes(commit.schema()), head.birth(), head.era());
+        LedgerCursor next = new LedgerCursor(
+                RecordIds.bytes(commit.id()),
+                commit.sequence(),
+                RecordIds.bytes(commit.schema()),
+                head.birth(),
+                head.era());
         if (records.results().size() > 0 || !records.targets().isEmpty()) {
             pattern.check(head.tree());
         } else { // without targets, it may name a field that its program has not stored yet
@@ -272,10 +282,13 @@ final class HeadComparison {
                 checkIsGone(path);
             }
             ByteString digest = isComplete ? Objects.requireNonNullElse(listed, Read.ABSENT) : head.digest(path);
-            CallResult result = keepsSchema ? stored : resealer.translated(path, stored, continues ? cursor.sequence() : -1, cursor.era());
+            CallResult result = keepsSchema
+                    ? stored
+                    : resealer.translated(path, stored, continues ? cursor.sequence() : -1, cursor.era());
             compare(path, digest, result);
             if (!keepsSchema) {
-                records.results().replace(resealer.withCopySealed(path, result, cursor.era(), records.pending(path) == null));
+                records.results()
+                        .replace(resealer.withCopySealed(path, result, cursor.era(), records.pending(path) == null));
             }
         });
         digests.forEach((path, digest) -> compare(path, isComplete ? digest : head.digest(path), null));

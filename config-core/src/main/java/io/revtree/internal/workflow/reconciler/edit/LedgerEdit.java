@@ -111,7 +111,8 @@ public final class LedgerEdit {
 
     /** Returns whether garbage is to be collected now, and notes that. An idle reconciler leaves none. */
     public boolean beginsCollection() {
-        boolean begins = records.counter().isCollectionDue(now, records.results().size()) && records.isEdited();
+        boolean begins =
+                records.counter().isCollectionDue(now, records.results().size()) && records.isEdited();
         if (begins) {
             records.counter().noteCollection(now);
         }

@@ -31,9 +31,7 @@ final class NewReads {
     }
 
     boolean lacksRead(CallResult last) {
-        List<Read> made = last.input().reads().stream()
-                .map(ReadResult::read)
-                .toList();
+        List<Read> made = last.input().reads().stream().map(ReadResult::read).toList();
         Set<ConfigPath> paths = made.stream().map(Read::path).collect(Collectors.toSet());
         // Release 0.3 has recorded only the nodes that a target refers to, and not their listing.
         boolean hadReferences = !reads.hasReferences()

@@ -42,7 +42,9 @@ public final class StatementCheck {
 
     /** Returns null if the records need no edit for a statement. */
     public @Nullable Finding of(String path, AgentStatement statement, boolean hasSecondAgent) {
-        return news(path, statement, hasSecondAgent) == null ? null : new Finding(path, statement, hasSecondAgent, lastCall(path));
+        return news(path, statement, hasSecondAgent) == null
+                ? null
+                : new Finding(path, statement, hasSecondAgent, lastCall(path));
     }
 
     long lastCall(String path) {
@@ -62,11 +64,14 @@ public final class StatementCheck {
         if (verdict == AgentVerdict.UNKNOWN_CALL) {
             return verdict;
         }
-        verdict = hasSecondAgent ? AgentVerdict.TWO_AGENTS : Objects.requireNonNullElse(ofEffects(path, statement), verdict);
+        verdict = hasSecondAgent
+                ? AgentVerdict.TWO_AGENTS
+                : Objects.requireNonNullElse(ofEffects(path, statement), verdict);
         if (!row.isDrifted()) {
             return verdict == AgentVerdict.AGREES || row.device().isUncertain() || last == null ? null : verdict;
         }
-        // A drift is replaced only by a graver verdict, or two agents would undo each other's verdicts with each request.
+        // A drift is replaced only by a graver verdict, or two agents would undo each other's verdicts with each
+        // request.
         AgentVerdict shown = AgentVerdict.storedFor(row);
         boolean isMended = shown.canEndWithoutCall()
                 && verdict == AgentVerdict.AGREES
@@ -84,8 +89,10 @@ public final class StatementCheck {
         long retried = records.agents().callFacts(path).retriedAfter();
         CallResult last = records.result(path);
         // A server of release 0.4 takes reports without clearing the number.
-        boolean isRetried =
-                retried != 0 && (last == null || last.agentCall().number() <= retried || last.agentCall().ending() == CallEnding.UNREPORTED);
+        boolean isRetried = retried != 0
+                && (last == null
+                        || last.agentCall().number() <= retried
+                        || last.agentCall().ending() == CallEnding.UNREPORTED);
         return !row.isRunning() && !row.isDisputed() && !isRetried;
     }
 
@@ -131,7 +138,8 @@ public final class StatementCheck {
             return statement.hasChangedFile() ? AgentVerdict.CHANGED_FILE : AgentVerdict.AGREES;
         }
         // The later call may never have arrived, or have gone to another agent of the pattern.
-        if (last.agentCall().ending() == CallEnding.UNREPORTED || !statement.path().isEmpty()) {
+        if (last.agentCall().ending() == CallEnding.UNREPORTED
+                || !statement.path().isEmpty()) {
             return AgentVerdict.AGREES;
         }
         return hasCommit(statement.commit()) ? AgentVerdict.MISSED_CALL : AgentVerdict.UNKNOWN_CALL;

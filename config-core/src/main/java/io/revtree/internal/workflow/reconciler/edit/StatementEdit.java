@@ -2,10 +2,10 @@ package io.revtree.internal.workflow.reconciler.edit;
 
 import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.due.Alarms;
-import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.internal.workflow.reconciler.edit.StatementCheck.Finding;
 import io.revtree.internal.workflow.reconciler.state.TargetEvent;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
+import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -49,7 +49,8 @@ public final class StatementEdit {
             hasSecondDispute |= records.targets().counts().disputed() == 1;
             served.get().filter(check::isDisputable).forEach(this::dispute);
         } else if (row.isApplied() || row.isDrifted()) {
-            records.put(row.after(new TargetEvent.Observed(verdict == AgentVerdict.AGREES ? null : verdict.storedText())));
+            records.put(
+                    row.after(new TargetEvent.Observed(verdict == AgentVerdict.AGREES ? null : verdict.storedText())));
         } else {
             records.put(row.after(new TargetEvent.StateUnknown(Long.MAX_VALUE)));
         }

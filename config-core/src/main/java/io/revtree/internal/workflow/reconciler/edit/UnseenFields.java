@@ -41,14 +41,14 @@ final class UnseenFields {
         // Earlier states count too: the driver cannot clear a value that a newer one has brought to the device.
         Set<String> unseen = new TreeSet<>(last.unseenFields());
         unseen.retainAll(unknown.all());
-        for (ByteString state : List.of(
-                call.content(), last.applied().content(), row.device().tried())) {
+        for (ByteString state :
+                List.of(call.content(), last.applied().content(), row.device().tried())) {
             unseen.addAll(unknown.in(type, state));
         }
         // The records have no earlier state of a node that was read, so its type has to tell.
-        call.input().reads()
+        call.input()
+                .reads()
                 .forEach(read -> unseen.addAll(unknown.reachableFrom(read.read().fieldsIn(root))));
-        
 
         Set<String> news = new TreeSet<>(unseen);
         records.callFormat().unseenFields().forEach(news::remove);
@@ -65,5 +65,4 @@ final class UnseenFields {
         records.callFormat().addUnseenFields(unseen);
         return unseen;
     }
-
 }

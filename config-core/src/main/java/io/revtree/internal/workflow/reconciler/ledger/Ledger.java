@@ -267,7 +267,8 @@ public final class Ledger {
     /** Reads the settings for agents; returns null if there are none, or if the records are gone or belong to another reconciler now. */
     public @Nullable AgentSettings readAgentSettings() {
         LedgerRecords stored = side.read();
-        return stored != null && stored.hasAgents() && subject.equals(LedgerSubject.of(stored)) ? stored.settings().requireAgents().settings()
+        return stored != null && stored.hasAgents() && subject.equals(LedgerSubject.of(stored))
+                ? stored.settings().requireAgents().settings()
                 : null;
     }
 
@@ -337,7 +338,8 @@ public final class Ledger {
     /** Moves the cursor of records to a head, or to a newer one if the records are ahead of it. */
     LedgerEdit compare(LedgerRecords records, BranchHead head) {
         CommitState state = stateOf(head);
-        if (records.position().cursor().exists() && !state.continues(records.position().cursor())) {
+        if (records.position().cursor().exists()
+                && !state.continues(records.position().cursor())) {
             state = stateOf(refresh());
         }
         return LedgerEdit.begin(context(), records, state, merges, branches.deadlines(), recent::get);
@@ -368,5 +370,4 @@ public final class Ledger {
     Repository repository() {
         return repository;
     }
-
 }

@@ -117,7 +117,6 @@ final class LedgerReader {
             if (last != null
                     && last.records.equals(records.storedId())
                     && last.head.equals(head.commit().id())
-                    
                     && last.report.isValidAt(of.clock().instant())
                     && last.isCopy == isCopy) {
                 return last.report;

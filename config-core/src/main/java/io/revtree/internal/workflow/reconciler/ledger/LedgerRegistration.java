@@ -70,7 +70,8 @@ record LedgerRegistration(Ledger ledger) {
             }
             records.changeSettings(options.mergeInto(records.settings(), ledger.name()));
             if (!isNew) {
-                // The reads of an instance are stored only when it works, and can be compared only if the last ones are known.
+                // The reads of an instance are stored only when it works, and can be compared only if the last ones are
+                // known.
                 DeclaredReads known = records.declaredReads();
                 DeclaredReads reads = records.hasAgents() || known == null ? known : options.reads();
                 change.compareAndSet(
@@ -122,7 +123,8 @@ record LedgerRegistration(Ledger ledger) {
         boolean hasPredecessor = old == null ? replacesForgotten : old.hasPredecessor();
         records.changeSettings(
                 records.settings().withAgents(new StoredSettings.ForAgents(agents, since, hasPredecessor)));
-        // A server can begin calls before any holder of the lease has raised their numbers above those of a predecessor.
+        // A server can begin calls before any holder of the lease has raised their numbers above those of a
+        // predecessor.
         records.counter().skipTo(since);
     }
 }

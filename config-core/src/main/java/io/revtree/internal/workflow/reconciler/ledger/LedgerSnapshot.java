@@ -168,15 +168,15 @@ public final class LedgerSnapshot {
         // The window and the retry slots hold targets without an edit of their records.
         if (earlier != null
                 && (!Objects.equals(clock.windowOpens(), earlier.clock.windowOpens())
-                        || records.rollouts().hasRetrySlot() != earlier.records.rollouts().hasRetrySlot()
+                        || records.rollouts().hasRetrySlot()
+                                != earlier.records.rollouts().hasRetrySlot()
                         || records.hasWaves() != earlier.records.hasWaves())) {
-            records.targets().all()
+            records.targets()
+                    .all()
                     .filter(row -> gate.isHeld(row) != earlier.gate.isHeld(row))
                     .forEach(row -> changes.accept(row.path(), entry(row)));
         }
     }
-
-    
 
     private static Kind kind(TargetState row) {
         if (row.isRemoved() || row.move().vacates()) {

@@ -18,7 +18,6 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.reconciler.due.Alarms;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
-import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.MoveHistory;
 import io.revtree.internal.workflow.reconciler.edit.InstanceContext;
@@ -28,6 +27,7 @@ import io.revtree.internal.workflow.reconciler.report.RolloutConditions;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.ledger.LedgerProtos.Alarm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +150,8 @@ public final class Ledgers {
      */
     public Progress progress(String name, CommitObject commit) {
         try {
-            return reader(name).ask((report, holder) -> report.arrivals().progress(repository, commit, branches.deadlines()));
+            return reader(name)
+                    .ask((report, holder) -> report.arrivals().progress(repository, commit, branches.deadlines()));
         } catch (ReconcilerException e) {
             return Progress.UNKNOWN;
         }
@@ -181,8 +182,7 @@ public final class Ledgers {
         if (side.read(stored -> stored != null && lacksAlarm(stored))) {
             LedgerRecords unused = side.commitIfExists(same -> same);
         }
-        return side.read(
-                stored -> stored == null ? List.of() : stored.alarms().all());
+        return side.read(stored -> stored == null ? List.of() : stored.alarms().all());
     }
 
     private boolean lacksAlarm(LedgerRecords records) {

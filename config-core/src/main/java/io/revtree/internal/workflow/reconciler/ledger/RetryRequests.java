@@ -86,10 +86,11 @@ record RetryRequests(Ledger ledger, NodeSet visible) {
         LedgerSnapshot unused = ledger.edit(false, edit -> {
             LedgerRecords records = edit.targets().records();
             String place = spelled(edit, path);
-            List<TargetState> removed = visibleTargets(edit).targetsAt(records, place, "", true, Long.MAX_VALUE).stream()
-                    .map(records::state)
-                    .filter(TargetState::isRemoved)
-                    .toList();
+            List<TargetState> removed =
+                    visibleTargets(edit).targetsAt(records, place, "", true, Long.MAX_VALUE).stream()
+                            .map(records::state)
+                            .filter(TargetState::isRemoved)
+                            .toList();
             // A repeated run finds nothing if the first one has been committed.
             if (count.accumulateAndGet(removed.size(), Math::max) == 0) {
                 throw new ReconcilerException(

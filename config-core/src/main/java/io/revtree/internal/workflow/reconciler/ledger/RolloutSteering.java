@@ -84,7 +84,9 @@ final class RolloutSteering {
             String place = edit.head().tree().spelled(ConfigPath.parse(path)).toString();
             if (place.equals("/")) {
                 free(edit, planner, place, dueSince);
-                records.rollouts().targets().forEach(target -> planner.handle(target.path(), RolloutEvent.OfAdmin.FREED));
+                records.rollouts()
+                        .targets()
+                        .forEach(target -> planner.handle(target.path(), RolloutEvent.OfAdmin.FREED));
                 planner.endHalts();
             } else if (!TargetListing.hasAny(records, place)) {
                 throw TargetReport.notATarget(ledger.name(), records, place);
@@ -105,7 +107,8 @@ final class RolloutSteering {
                     || (!row.permit().isFree() && TargetPresence.isAbsent(records, row))
                     || (records.hasAgents() && row.permit() == CallPermit.ADMITTED);
             if (waits || row.isRunning()) {
-                PendingMoves.connected(records, target).forEach(each -> planner.handle(each.path(), RolloutEvent.OfAdmin.FREED));
+                PendingMoves.connected(records, target)
+                        .forEach(each -> planner.handle(each.path(), RolloutEvent.OfAdmin.FREED));
             }
             if (waits) {
                 dueSince.put(target, row.since());
@@ -138,7 +141,10 @@ final class RolloutSteering {
 
     private LedgerSnapshot edit(BiConsumer<TargetEdits, Planner> edits) {
         return ledger.edit(false, edit -> {
-            edits.accept(edit.targets(), edit.targets().rollouts()
+            edits.accept(
+                    edit.targets(),
+                    edit.targets()
+                            .rollouts()
                             .orElseThrow(() -> refusal("has no waves; start it with --waves"))
                             .planner());
             hasRun = true;

@@ -84,19 +84,22 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
 
     @Override
     public List<TargetStatus> targets(String name, TargetQuery query) {
-        return ledgers.reader(name).ask((report, holder) -> shown(report).targets().page(query, holder.instance() != null));
+        return ledgers.reader(name)
+                .ask((report, holder) -> shown(report).targets().page(query, holder.instance() != null));
     }
 
     @Override
     public @Nullable TargetStatus target(String name, String path) {
         return ledgers.reader(name)
-                .ask((report, holder) -> Optional.ofNullable(shown(report).targets().of(path, holder.instance() != null)))
+                .ask((report, holder) ->
+                        Optional.ofNullable(shown(report).targets().of(path, holder.instance() != null)))
                 .orElse(null);
     }
 
     @Override
     public Unsent unsent(String name, String path) {
-        return ledgers.reader(name).ask((report, holder) -> shown(report).targets().unsent(path));
+        return ledgers.reader(name)
+                .ask((report, holder) -> shown(report).targets().unsent(path));
     }
 
     @Override
@@ -104,8 +107,8 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
         LedgerReader reader = ledgers.reader(name);
         // They are resolved first, so that the head of the report is not older.
         List<CommitObject> commits = revisions.stream().map(repository::find).toList();
-        return reader.ask(
-                (report, holder) -> shown(report).arrivals().of(repository, commits, this::isShown, branches.deadlines()));
+        return reader.ask((report, holder) ->
+                shown(report).arrivals().of(repository, commits, this::isShown, branches.deadlines()));
     }
 
     /** Returns the targets that commits have made due, as far as they are known. */

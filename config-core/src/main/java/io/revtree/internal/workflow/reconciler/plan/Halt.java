@@ -65,7 +65,11 @@ public record Halt(
 
     /** Returns the numbers of the roll-outs that it halts, in ascending order. */
     public List<Long> rollouts() {
-        return changes.values().stream().map(Change::rollout).distinct().sorted().toList();
+        return changes.values().stream()
+                .map(Change::rollout)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     Halt withError(String other) {

@@ -228,7 +228,8 @@ final class Halts {
             }
         }
 
-        // 3. Targets lose the admissions and permits that a halt or a blocker now forbids. A soak ends if all its changes are withdrawn.
+        // 3. Targets lose the admissions and permits that a halt or a blocker now forbids. A soak ends if all its
+        // changes are withdrawn.
         Holds holds = new Holds(state, rules);
         for (RolloutTarget target : state.needingWave()) {
             WaveStage stage = target.stage();

@@ -80,7 +80,8 @@ final class StageTransitions {
         } else if (event instanceof RolloutEvent.PresenceKnown known) {
             return presenceKnown(known.presence(), known.isFailing());
         } else if (event instanceof RolloutEvent.AlsoSent also) {
-            Stream<Change> further = old.changes().stream().filter(change -> also.ids().contains(change.id()));
+            Stream<Change> further =
+                    old.changes().stream().filter(change -> also.ids().contains(change.id()));
             return to(old.at(stage.withSent(
                     Stream.concat(stage.sent().stream(), further).distinct().toList())));
         } else if (event instanceof RolloutEvent.FailedEarlier earlier) {
@@ -101,14 +102,16 @@ final class StageTransitions {
         if (next.changes().isEmpty() && !old.isExposed()) {
             return null;
         }
-        // A target needs no wave to get back values that it has passed, and a freed one stays free until it gains a change.
+        // A target needs no wave to get back values that it has passed, and a freed one stays free until it gains a
+        // change.
         if (next.changes().stream().allMatch(Change::isRestored) || (old.isFree() && next.hasOnly(old.changes()))) {
             return freed(next);
         }
         if (next.hasAll(old.changes()) && next.hasOnly(old.changes())) {
             return next;
         }
-        // A tolerated device may fail with any value, so no correction brings it back into the waves before a call succeeds.
+        // A tolerated device may fail with any value, so no correction brings it back into the waves before a call
+        // succeeds.
         boolean isCorrected = (isCorrection || !next.hasAll(next.failedWith())) && !next.isTolerated();
         RolloutTarget edited = isCorrected ? handled(next, Handling.CORRECTED) : next;
         if (!old.isFree()) {

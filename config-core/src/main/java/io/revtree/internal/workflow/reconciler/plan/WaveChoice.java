@@ -69,7 +69,8 @@ final class WaveChoice {
     }
 
     private Chosen choose() {
-        // 1. The targets that were retried beside the last wave have their changes already, and use up room. Those that have returned
+        // 1. The targets that were retried beside the last wave have their changes already, and use up room. Those that
+        // have returned
         //    are members, one ring at a time.
         List<RolloutTarget> retried =
                 targets.stream().filter(RolloutTarget::awaitsVerdict).toList();
@@ -81,15 +82,18 @@ final class WaveChoice {
                 .filter(target -> target.ring().equals(returned.get(0).ring()))
                 .forEach(members::add);
 
-        // 2. The first candidate decides the ring. Nobody is admitted while a retried target of another ring awaits its verdict.
+        // 2. The first candidate decides the ring. Nobody is admitted while a retried target of another ring awaits its
+        // verdict.
         List<Candidate> unheld = unheld();
         List<Candidate> preferred = preferred(unheld);
         Ring ring = Stream.concat(
-                        preferred.stream().map(Candidate::ring), retried.stream().map(RolloutTarget::ring))
+                        preferred.stream().map(Candidate::ring),
+                        retried.stream().map(RolloutTarget::ring))
                 .findFirst()
                 .orElse(null);
         if (retried.stream().allMatch(target -> target.ring().equals(ring))) {
-            // 3. Candidates are admitted while their groups have room. A device that has had an unpassed value is the next canary too.
+            // 3. Candidates are admitted while their groups have room. A device that has had an unpassed value is the
+            // next canary too.
             preferred.stream()
                     .filter(candidate -> candidate.ring().equals(ring))
                     .sorted(Comparator.comparing(candidate -> !candidate.any(RolloutTarget::isExposed)))
@@ -223,7 +227,8 @@ final class WaveChoice {
             OptionalLong left = room.left(candidate.targets, RolloutTarget::untried);
             retrySlots = Math.min(retrySlots, left.orElse(retrySlots));
             RetryPermit permit = left.isEmpty() && !mixesRings ? RetryPermit.UNLIMITED : RetryPermit.NEEDS_SLOT;
-            // A target whose retry is running gets no limited permit. The end of its call then causes a new choice, which can use its room.
+            // A target whose retry is running gets no limited permit. The end of its call then causes a new choice,
+            // which can use its room.
             candidate.targets.stream()
                     .filter(target -> target.stage() instanceof WaveStage.Waiting
                             || (permit == RetryPermit.UNLIMITED && target.ring().equals(Ring.UNSET)))

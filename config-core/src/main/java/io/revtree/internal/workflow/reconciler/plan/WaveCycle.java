@@ -18,8 +18,7 @@ public final class WaveCycle {
     private final Halts halts;
     private final Planner.PassListener onPass;
 
-    WaveCycle(
-            RolloutState state, WaveRules rules, RolloutGrouping grouping, Halts halts, Planner.PassListener onPass) {
+    WaveCycle(RolloutState state, WaveRules rules, RolloutGrouping grouping, Halts halts, Planner.PassListener onPass) {
         this.state = state;
         this.rules = rules;
         this.grouping = grouping;
@@ -88,7 +87,8 @@ public final class WaveCycle {
             pass(applied);
         } else if (!applied.isEmpty()) {
             applied.forEach(member -> state.apply(member.path(), OfWave.CHECK_FAILED));
-            halts.begin(grouping.tallyFailures(state.takeUnjudged()), Halt.Cause.CHECK_FAILED, "the check failed", error);
+            halts.begin(
+                    grouping.tallyFailures(state.takeUnjudged()), Halt.Cause.CHECK_FAILED, "the check failed", error);
         }
         return !applied.isEmpty();
     }

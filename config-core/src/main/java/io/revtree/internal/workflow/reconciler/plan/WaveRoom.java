@@ -35,7 +35,8 @@ final class WaveRoom {
         ChangesCache.forEachRun(
                 targets,
                 target -> target.isHandledAs(Failure.Handling.ACCEPTED) ? target.untried() : target.changes(),
-                (changes, count) -> ChangeGroup.sized(changes).forEach(group -> waiting.merge(group, count, Long::sum)));
+                (changes, count) ->
+                        ChangeGroup.sized(changes).forEach(group -> waiting.merge(group, count, Long::sum)));
         // A device has the changes of its running call, even if the tree has withdrawn them since.
         for (RolloutTarget target : targets) {
             if (!target.stage().sent().isEmpty()) {
@@ -95,7 +96,8 @@ final class WaveRoom {
         groups.forEach(group -> left.computeIfPresent(group, (same, room) -> room - 1));
     }
 
-    private List<ChangeGroup> limitedGroups(List<RolloutTarget> targets, Function<RolloutTarget, List<Change>> changes) {
+    private List<ChangeGroup> limitedGroups(
+            List<RolloutTarget> targets, Function<RolloutTarget, List<Change>> changes) {
         return limitedGroups.apply(
                 targets.size() == 1
                         ? changes.apply(targets.get(0))

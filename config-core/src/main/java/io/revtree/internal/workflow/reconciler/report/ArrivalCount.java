@@ -60,6 +60,8 @@ final class ArrivalCount {
     Arrival of(
             CommitId commit, long at, long targets, long covered, @Nullable CommitId rollback, boolean namesTargets) {
         ownTargets.clear();
+        // A commit has arrived when no target lacks it or an earlier commit, and none of them still waits for the check
+        // of its wave.
         List<TargetState> hidden = hiddenTargets.waitingFor(at);
         List<TargetState> waiting = Stream.concat(due.stream().filter(row -> row.since() <= at), hidden.stream())
                 .toList();
@@ -68,13 +70,16 @@ final class ArrivalCount {
                         && (visible.has(target.path()) || isOf(target, at))
                         && !isDue(target.path(), at))
                 .toList();
+        // Damage may hide targets, which count as one that waits.
         long unknown = at >= 0 && records.position().isIncomplete() ? 1 : 0;
+        // Absent targets may be excused, but only if some target has tried the commit.
         List<TargetState> excusable = waiting.stream()
                 .filter(row -> CommitProgress.isExcused(records, row))
                 .toList();
         boolean isUntried = !excusable.isEmpty()
                 && ask(at, step -> new CommitProgress(records, step).isUntried(), excusable.size() >= targets);
         List<TargetState> excused = isUntried ? List.of() : excusable;
+        // The operator is told the names of the failing and absent targets that this commit itself has changed.
         Stream<TargetState> stragglers = waiting.stream()
                 .filter(row -> (row.hasError() || TargetPresence.isAbsent(records, row))
                         && (isUntried || !CommitProgress.isExcused(records, row)))
@@ -101,7 +106,8 @@ final class ArrivalCount {
                 namesTargets ? names(excused.stream()) : List.of());
     }
 
-    /** A later commit may have replaced the change of this one. The changes of a new reconciler name no commit. */
+    /** Returns whether a target has yet to pass a commit, or a later one that may have replaced its change. The first changes of a new
+     * reconciler name no commit. */
     private boolean isOf(RolloutTarget target, long at) {
         return target.pending().since() <= at
                 && target.changes().stream()

@@ -56,7 +56,8 @@ public final class ArrivalReport {
         NavigableMap<Long, Long> undecided = rollbacks(deadlines);
         // Without a check, a halt or a failure, a wait for a large roll-out need not read its pending changes.
         boolean needsRollouts = RolloutReport.hasCheck(records) || RolloutReport.mayBeHalted(records);
-        ArrivalCount arrivals = new ArrivalCount(records, visible, timeline, sums.due(), needsRollouts ? view.rollouts() : null);
+        ArrivalCount arrivals =
+                new ArrivalCount(records, visible, timeline, sums.due(), needsRollouts ? view.rollouts() : null);
         return commits.stream()
                 .map(commit -> {
                     long at = timeline.arrivalOf(commit);
@@ -74,7 +75,10 @@ public final class ArrivalReport {
 
     /** Returns the state of the targets that a commit made due. */
     public Progress progress(Repository repository, CommitObject commit, DeadlineGuard deadlines) {
-        if (!view.hasHead() || !repository.commits().isFirstParentAncestor(commit, view.head().commit())) {
+        if (!view.hasHead()
+                || !repository
+                        .commits()
+                        .isFirstParentAncestor(commit, view.head().commit())) {
             return Progress.UNKNOWN;
         }
         Progress known = progress.get(commit.id());

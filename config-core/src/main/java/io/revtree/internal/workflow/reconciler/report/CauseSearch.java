@@ -85,8 +85,7 @@ final class CauseSearch {
 
     private static boolean hasAppliedState(CommitState state, String path, CallResult last) {
         return last.hasApplied()
-                && (RecordIds.id(last.applied().commit())
-                                .equals(state.commit().id())
+                && (RecordIds.id(last.applied().commit()).equals(state.commit().id())
                         || (state.has(path)
                                 && state.content(path).equals(last.applied().content())
                                 && last.appliedReads().stream().allMatch(state::isSame)));

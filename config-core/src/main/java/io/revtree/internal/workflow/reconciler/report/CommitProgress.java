@@ -30,8 +30,7 @@ final class CommitProgress {
         this.records = records;
         this.at = step.sequence();
         this.passed = records.rollouts().passed().counts();
-        this.targets = step.madeDue(
-                records, ReaderIndex.Filter.at(at));
+        this.targets = step.madeDue(records, ReaderIndex.Filter.at(at));
     }
 
     Progress judge() {

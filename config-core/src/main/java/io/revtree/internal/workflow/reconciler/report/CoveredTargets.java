@@ -20,8 +20,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The targets of a waiting commit that may never have received one of its values, because a later commit with a deadline has replaced it.
- * The rollback of that commit brings the value back, so a later state does not stand for the waiting commit there. Immutable.
+ * The targets that have skipped a value of a commit which waits for its confirmation, and may still get it. Immutable.
+ *
+ * <p>Suppose commit 5 sets {@code mtu=90} and commit 6 sets {@code mtu=1500}, both with a deadline, and a switch applies only commit 6. That
+ * must not confirm commit 5: the rollback of commit 6 would bring the untried 90 to the switch. Commit 6 <em>covers</em> commit 5 there.
  */
 final class CoveredTargets {
     private final long sequence;

@@ -69,9 +69,7 @@ final class FailureReport {
             }
         });
         if (visible.isAll()) {
-            records.rollouts().halts().stream()
-                    .filter(halt -> !halt.isStop())
-                    .forEach(this::addFailedMembers);
+            records.rollouts().halts().stream().filter(halt -> !halt.isStop()).forEach(this::addFailedMembers);
         }
 
         List<Alike> all = new ArrayList<>();

@@ -15,8 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The due targets that a caller cannot see, but without which a commit has not arrived. One that only lacks an earlier hidden change does
- * not count: a dead device of one team must not fail the pipelines of all others. Not thread-safe.
+ * The due targets that a caller may not read, but that still count when it waits for a commit. A hidden switch counts if that commit has made
+ * it due, or if it lacks a change that the caller can read. Otherwise it does not: a dead device of one team must not fail the pipelines of all
+ * others. Not thread-safe.
  */
 final class HiddenTargets {
 
@@ -34,7 +35,8 @@ final class HiddenTargets {
         this.visible = visible;
         this.timeline = timeline;
         if (!visible.isAll()) {
-            records.targets().all()
+            records.targets()
+                    .all()
                     .filter(row -> !row.isDrifted() && !visible.has(row.path()))
                     .forEach(row -> (isDependent(row.path()) ? dependent : others).add(row));
         }
@@ -46,9 +48,8 @@ final class HiddenTargets {
         return last == null
                 || visible.hasPart(path)
                 || last.appliedReads().stream()
-                        .anyMatch(read ->
-                                visible.hasPart(read.read().path().toString())
-                                        && !timeline.head().isSame(read));
+                        .anyMatch(read -> visible.hasPart(read.read().path().toString())
+                                && !timeline.head().isSame(read));
     }
 
     /** Returns the targets that wait for the commit with a sequence. */

@@ -113,8 +113,11 @@ final class LedgerView {
             long targets = visible().isAll()
                     ? records().results().size()
                             + pending.stream().filter(row -> !row.hasResult()).count()
-                    : visible().targetsAt(records(), "/", "", false, Long.MAX_VALUE).size();
-            known = new Totals(targets, pending.size() - due.size() + sharingDevice().count(), due);
+                    : visible()
+                            .targetsAt(records(), "/", "", false, Long.MAX_VALUE)
+                            .size();
+            known = new Totals(
+                    targets, pending.size() - due.size() + sharingDevice().count(), due);
             totals = known;
         }
         return known;

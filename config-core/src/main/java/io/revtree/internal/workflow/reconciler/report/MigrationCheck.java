@@ -92,7 +92,10 @@ public record MigrationCheck(
                             + "; stop it, and delete its records with revtree reconcile --forget " + name
                             + inJava("forget(\"" + name + "\")"));
         }
-        if (records.release04().hasOpen() || (records.hasWaves() && !records.release04().exist() && new RolloutReport(name, records, records.clock(0)).isUnderWay())) {
+        if (records.release04().hasOpen()
+                || (records.hasWaves()
+                        && !records.release04().exist()
+                        && new RolloutReport(name, records, records.clock(0)).isUnderWay())) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,
                     "the reconciler " + name
@@ -114,7 +117,8 @@ public record MigrationCheck(
 
     private boolean losesTargets(TargetPattern pattern, LedgerRecords records) {
         Stream<String> targets = Stream.concat(
-                records.results().all().map(CallResult::path), records.targets().all().map(TargetState::path));
+                records.results().all().map(CallResult::path),
+                records.targets().all().map(TargetState::path));
         return (fits(pattern, before.tree()) && !fits(pattern, after.tree()))
                 || targets.anyMatch(path -> isPlace(path, before.tree()) && !isPlace(path, after.tree()));
     }
@@ -148,7 +152,8 @@ public record MigrationCheck(
         // The references of a target change only with the target.
         return changes.get()
                 || records.results().all().map(CallResult::path).anyMatch(this::isRewritten)
-                || records.results().all()
+                || records.results()
+                        .all()
                         .flatMap(result -> result.input().reads().stream())
                         .map(ReadResult::read)
                         .anyMatch(read -> !read.isOfReferences()

@@ -167,9 +167,7 @@ public final class OwnTargetIndex {
             if (!byCommit.containsKey(key) && foundInRequest < FOUND_MAX) {
                 BitSet own = new BitSet();
                 ReachedTargets.of(repository, commit)
-                        .find(
-                                records,
-                                ReaderIndex.Filter.at(at))
+                        .find(records, ReaderIndex.Filter.at(at))
                         .forEach(path -> own.set(position(path)));
                 foundInRequest += own.cardinality();
                 byCommit.put(key, own);

@@ -21,8 +21,8 @@ public final class PauseText {
             case NONE -> null;
             case OPERATOR -> "paused by " + pause.operator() + "; go on with " + resume;
             case FAILURES ->
-                "paused because too many targets failed (" + counts.failures() + " now); mend the cause, and go on with "
-                        + resume;
+                "paused because too many targets failed (" + counts.failures()
+                        + " now); mend the cause, and go on with " + resume;
             case REMOVALS ->
                 "paused instead of removing more than half of the targets (" + counts.removals() + " of "
                         + records.results().size() + " now); restore them or accept that, and go on with " + resume;

@@ -83,7 +83,8 @@ public record RolloutConditions(String name, LedgerRecords records) {
                         change.after().own().tree())
                 : Map.of();
         List<String> paths = targets.stream()
-                .filter(path -> !records.state(path).hasError() && !TargetPresence.isAbsent(records, records.state(path)))
+                .filter(path ->
+                        !records.state(path).hasError() && !TargetPresence.isAbsent(records, records.state(path)))
                 .map(path -> Moves.follow(moves, ConfigPath.parse(path)).toString())
                 .distinct()
                 .toList();

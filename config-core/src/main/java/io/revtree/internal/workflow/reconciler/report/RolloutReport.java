@@ -31,7 +31,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The roll-outs of a reconciler with waves, in the words for operators. It reads all targets once. Thread-safe. */
+/** The roll-outs of a reconciler as {@code revtree rollout} shows them: their waves so far, a forecast of the rest, and the reasons for halts.
+ * It reads the pending changes of all targets once. Thread-safe. */
 public final class RolloutReport {
 
     private static final int NAMED_MAX = 5;
@@ -106,8 +107,7 @@ public final class RolloutReport {
 
     /** Returns the targets that wait for a correction, a return or an admin. */
     Stream<RolloutTarget> halted() {
-        return needingWave.stream()
-                .filter(target -> holds.isHalted(target) || hasRingProblem());
+        return needingWave.stream().filter(target -> holds.isHalted(target) || hasRingProblem());
     }
 
     /** Returns whether a roll-out is under way that does not only wait for absent targets. */
@@ -120,7 +120,9 @@ public final class RolloutReport {
     }
 
     private static boolean isAwaited(RolloutTarget target) {
-        return target.isInWave() || target.stage() instanceof WaveStage.Returned || !(target.isAbsent() || target.isTolerated());
+        return target.isInWave()
+                || target.stage() instanceof WaveStage.Returned
+                || !(target.isAbsent() || target.isTolerated());
     }
 
     private @Nullable RolloutTarget absentPredecessor(RolloutTarget target) {
@@ -139,8 +141,8 @@ public final class RolloutReport {
 
     private @Nullable String whyHalted(List<Rollout> open) {
         if (hasRingProblem()) {
-            return "no wave opens, because --wave-by cannot order the targets: " + records.changeSearch().ringProblem()
-                    + "; start the reconciler with another field";
+            return "no wave opens, because --wave-by cannot order the targets: "
+                    + records.changeSearch().ringProblem() + "; start the reconciler with another field";
         }
         Rollout newest = open.stream()
                 .filter(each -> each.phase() == Rollout.Phase.HALTED)
@@ -149,9 +151,10 @@ public final class RolloutReport {
         if (newest == null) {
             return null;
         }
-        String again = newest.causes().stream().map(records::state).allMatch(row -> TargetPresence.isAbsent(records, row))
-                ? "bring the device back"
-                : "try it again with revtree retry " + name + " --all";
+        String again =
+                newest.causes().stream().map(records::state).allMatch(row -> TargetPresence.isAbsent(records, row))
+                        ? "bring the device back"
+                        : "try it again with revtree retry " + name + " --all";
         return "roll-out " + newest.number() + " (" + String.join(", ", newest.carries()) + ") is halted in wave "
                 + newest.wave() + ": " + newest.reason() + ";"
                 + (newest.causes().isEmpty() ? "" : " correct or revert the change, " + again + ", or")
@@ -182,7 +185,8 @@ public final class RolloutReport {
                 changes -> changes.stream().map(Change::rollout).distinct().toList());
         for (RolloutTarget target : needingWave) {
             numbers.apply(target.isInWave() ? target.tried() : target.changes())
-                    .forEach(number -> byRollout.computeIfAbsent(number, first -> new ArrayList<>())
+                    .forEach(number -> byRollout
+                            .computeIfAbsent(number, first -> new ArrayList<>())
                             .add(target));
         }
         Map<Long, Halt> halts = new HashMap<>();
@@ -194,12 +198,14 @@ public final class RolloutReport {
                 .filter(rollout -> halts.containsKey(rollout.number())
                         || byRollout.getOrDefault(rollout.number(), List.of()).stream()
                                 .anyMatch(RolloutReport::isAwaited))
-                .map(rollout -> status(rollout, byRollout.getOrDefault(rollout.number(), List.of()), halts.get(rollout.number())))
+                .map(rollout -> status(
+                        rollout, byRollout.getOrDefault(rollout.number(), List.of()), halts.get(rollout.number())))
                 .toList();
     }
 
     private Rollout status(RolloutRecord rollout, List<RolloutTarget> targets, @Nullable Halt halt) {
         Predicate<Change> isOwn = change -> change.rollout() == rollout.number();
+        // Without a halt, a roll-out also stands still if one of its blockers is absent.
         List<String> silent = targets.stream()
                 .filter(target -> target.isBlocker()
                         && target.isAbsent()
@@ -208,6 +214,8 @@ public final class RolloutReport {
                 .map(RolloutTarget::path)
                 .toList();
         boolean isHalted = halt != null || !silent.isEmpty();
+
+        // The waves so far, the open one, and a forecast for the targets that still wait.
         List<RolloutTarget> members = targets.stream()
                 .filter(target -> target.isInWave() && target.countsAsDevice())
                 .toList();
@@ -216,10 +224,12 @@ public final class RolloutReport {
         List<RolloutTarget> waiting = targets.stream()
                 .filter(target -> !target.isInWave() && target.countsAsDevice() && !(isHalted && target.isBlocker()))
                 .toList();
-        long reached = rollout.waves().stream().mapToLong(RolloutRecord.Tally::passed).sum()
-                + targets.stream().filter(RolloutTarget::countsAsDevice).count()
-                - waiting.size();
-        records.settings().waveRules()
+        long reached =
+                rollout.waves().stream().mapToLong(RolloutRecord.Tally::passed).sum()
+                        + targets.stream().filter(RolloutTarget::countsAsDevice).count()
+                        - waiting.size();
+        records.settings()
+                .waveRules()
                 .sizes()
                 .forecast(
                         reached,
@@ -291,7 +301,9 @@ public final class RolloutReport {
         if (!hasMembers || clock.soakEnd() == null) {
             return clock.windowOpens() == null ? Rollout.Phase.CALLING : Rollout.Phase.CLOSED;
         }
-        return clock.hasSoaked() && (records.settings().waves().hasCheck() || state.counters().openProbes() > 0)
+        return clock.hasSoaked()
+                        && (records.settings().waves().hasCheck()
+                                || state.counters().openProbes() > 0)
                 ? Rollout.Phase.CHECKING
                 : Rollout.Phase.SOAKING;
     }

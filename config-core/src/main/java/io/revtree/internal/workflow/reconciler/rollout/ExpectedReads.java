@@ -42,9 +42,11 @@ final class ExpectedReads {
     }
 
     /** Returns the call from which the reads of new targets follow; null if none has succeeded. */
-    @Nullable CallResult example() {
+    @Nullable
+    CallResult example() {
         if (example == null) {
-            example = records.results().all()
+            example = records.results()
+                    .all()
                     .limit(SEARCHED_MAX)
                     .filter(CallResult::hasApplied)
                     .findFirst()
@@ -69,8 +71,7 @@ final class ExpectedReads {
         if (call == null || call.appliedReads().isEmpty()) {
             return Stream.empty();
         }
-        Map<String, Set<String>> theirs =
-                keys(call.path(), call.applied().content());
+        Map<String, Set<String>> theirs = keys(call.path(), call.applied().content());
         Map<String, Set<String>> ours = keys(path, head.content(path));
         return call.appliedReads().stream()
                 .map(ReadResult::read)

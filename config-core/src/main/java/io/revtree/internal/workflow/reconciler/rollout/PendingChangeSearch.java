@@ -67,7 +67,8 @@ final class PendingChangeSearch {
     private @Nullable LastReader lastReader;
     private List<Change> lastChanges = List.of();
 
-    PendingChangeSearch(LedgerRecords records, Timeline timeline, ResealedAncestors ancestors, RollbackCheck rollbacks) {
+    PendingChangeSearch(
+            LedgerRecords records, Timeline timeline, ResealedAncestors ancestors, RollbackCheck rollbacks) {
         this.records = records;
         this.timeline = timeline;
         this.head = timeline.head();
@@ -94,7 +95,8 @@ final class PendingChangeSearch {
             return PendingChanges.NONE;
         }
         CallResult last = records.result(row.path());
-        Passed passed = isExposed || stored.passed().equals(Passed.UNKNOWN) ? stored.passed() : applied(row.path(), last);
+        Passed passed =
+                isExposed || stored.passed().equals(Passed.UNKNOWN) ? stored.passed() : applied(row.path(), last);
         TargetInput lastWanted = predictsReadsAgain && !isExposed ? TargetInput.NONE : stored.wanted();
         InputPair inputs = new InputPair(passed, wanted(row.path(), passed.input(), last, lastWanted));
         if (old == null || old.pending().inputs().isEmpty()) {
@@ -119,7 +121,12 @@ final class PendingChangeSearch {
         Passed passed = applied(row.path(), last);
         if (lastReader == null
                 || lastReader.pending.since() != row.since()
-                || !lastReader.inputs.passed().input().reads().equals(passed.input().reads())
+                || !lastReader
+                        .inputs
+                        .passed()
+                        .input()
+                        .reads()
+                        .equals(passed.input().reads())
                 || lastReader.pending.changes().get(0).isOfTarget()) {
             PendingChanges pending = of(records.state(row.path()), null, "", false);
             lastReader = new LastReader(pending, InputPair.decode(pending.inputs()));
@@ -167,7 +174,8 @@ final class PendingChangeSearch {
             return last == null ? Passed.NONE : Passed.UNKNOWN;
         }
         return new Passed(
-                new TargetInput(last.hasFailed() ? REPLACED : last.input().digest(), outside(last.appliedReads(), path)),
+                new TargetInput(
+                        last.hasFailed() ? REPLACED : last.input().digest(), outside(last.appliedReads(), path)),
                 shortAppliedCommit(last));
     }
 
@@ -228,7 +236,8 @@ final class PendingChangeSearch {
         String path = row.path();
         boolean isExposed = old != null && old.isExposed();
         setExpected(path, inputs(old), false);
-        if (isExposed || !inputs.wanted().digest().equals(inputs.passed().input().digest())) {
+        if (isExposed
+                || !inputs.wanted().digest().equals(inputs.passed().input().digest())) {
             setExpected(path, inputs, true);
         }
 
@@ -255,7 +264,8 @@ final class PendingChangeSearch {
                     long commit = difference.commitOf(change, since, firstUnseen);
                     // A read that becomes known late has been a part of its commit's roll-out all along.
                     return change.madeBy(commit, author(commit), rollbacks.restores(commit, path, change, difference))
-                            .inRollout(change.kind() == Change.Kind.READ ? rolloutsByCommit.getOrDefault(commit, 0L) : 0);
+                            .inRollout(
+                                    change.kind() == Change.Kind.READ ? rolloutsByCommit.getOrDefault(commit, 0L) : 0);
                 }))
                 .toList();
         lastChanges = attributed.equals(lastChanges) ? lastChanges : attributed; // a fleet shares one list
@@ -320,7 +330,8 @@ final class PendingChangeSearch {
                 : new Passed(
                         resealer.translated(path, old.passed().input(), firstUnseen - 1, earlier.era()),
                         old.passed().appliedCommit());
-        // The rekeying has not met a passed value that the tree no longer has. It gets the digest that a revert would give it.
+        // The rekeying has not met a passed value that the tree no longer has. It gets the digest that a revert would
+        // give it.
         long since = target.pending().since();
         CommitState before = target.isExposed() && since > 0 ? timeline.at(since - 1) : null;
         if (before != null

@@ -61,8 +61,11 @@ final class ReadChanges {
             Stream<Change> fields = fields(sequence, read.read()).stream()
                     .filter(field -> field.kind() == Change.Kind.FIELD)
                     .limit(FIELDS_MAX)
-                    .map(field ->
-                            Change.of(Change.Kind.READ, whole.place(), whole.subject(), read.read().text() + field.id()));
+                    .map(field -> Change.of(
+                            Change.Kind.READ,
+                            whole.place(),
+                            whole.subject(),
+                            read.read().text() + field.id()));
             return Stream.concat(Stream.of(whole), fields).toList();
         });
     }

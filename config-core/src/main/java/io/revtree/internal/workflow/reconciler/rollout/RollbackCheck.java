@@ -39,7 +39,8 @@ public final class RollbackCheck {
     private final DeadlineGuard deadlines;
     private @Nullable NavigableSet<Long> undecided;
 
-    public RollbackCheck(LedgerRecords records, Timeline timeline, ResealedAncestors ancestors, DeadlineGuard deadlines) {
+    public RollbackCheck(
+            LedgerRecords records, Timeline timeline, ResealedAncestors ancestors, DeadlineGuard deadlines) {
         this.records = records;
         this.timeline = timeline;
         this.ancestors = ancestors;
@@ -78,7 +79,8 @@ public final class RollbackCheck {
     public void dropReceipts() {
         if (!records.receipts().isEmpty()) {
             records.receipts()
-                    .dropBefore(undecided().isEmpty() ? Long.MAX_VALUE : undecided().first());
+                    .dropBefore(
+                            undecided().isEmpty() ? Long.MAX_VALUE : undecided().first());
         }
     }
 

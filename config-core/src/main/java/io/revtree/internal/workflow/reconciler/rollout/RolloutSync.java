@@ -303,7 +303,10 @@ public final class RolloutSync {
     /** Notes the end of a call, whose result is recorded. The call may have made reads that nobody had predicted, and so sent more changes. */
     public void ended(String path, OfDevice outcome) {
         RolloutTarget old = state.target(path);
-        if (old != null && old.awaitsVerdict() && !old.isFree() && !old.pending().isPartOfMove()) {
+        if (old != null
+                && old.awaitsVerdict()
+                && !old.isFree()
+                && !old.pending().isPartOfMove()) {
             search(PendingMoves.connected(records, path), false);
             if (!old.equals(state.target(path))) {
                 planner.handle(path, new RolloutEvent.AlsoSent(search.readByLastCall(path)));

@@ -75,7 +75,8 @@ public final class WaveProgress {
         timer.reset();
         if (mayCall && !records.changeSearch().hasRingProblem()) {
             sync.learnReads();
-            // A target that gets a retry permit and needs no call returns at once, and is then the member of a second choice.
+            // A target that gets a retry permit and needs no call returns at once, and is then the member of a second
+            // choice.
             for (int choices = 0; choices < 2 && state.needsChoice(); choices++) {
                 waves.open();
                 sync.update();

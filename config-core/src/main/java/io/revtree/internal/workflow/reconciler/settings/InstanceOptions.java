@@ -137,15 +137,13 @@ public final class InstanceOptions {
     /** Returns the given policy; {@link WavePolicy#NONE} if there are no waves, or if the stored ones hold. */
     public WavePolicy waves() {
         if (!policy.sizes().isEmpty() && !policy.sizes().equals(NONE)) {
- return policy;
- } else if (!policy.withSizes("").equals(DEFAULTS)) {
+            return policy;
+        } else if (!policy.withSizes("").equals(DEFAULTS)) {
             throw new IllegalArgumentException(
                     "the options of a roll-out need waves; give their sizes too, such as 1,10%,100%, or 100% for a single wave");
         }
         return WavePolicy.NONE;
     }
-
-    
 
     /**
      * Returns the settings of a reconciler after this instance has started.
@@ -162,7 +160,7 @@ public final class InstanceOptions {
                 excusesAbsent || (followsWaves && stored.excusesAbsent()),
                 decidesIdentity() ? identity() : stored.identity(),
                 Objects.requireNonNullElse(isNative, stored.isNativeForm()),
- program == null ? List.of() : program.safeguards);
+                program == null ? List.of() : program.safeguards);
         if (followsWaves && stored.waves().hasCheck()) {
             throw new ReconcilerException(
                     FaultKind.CONFLICT,

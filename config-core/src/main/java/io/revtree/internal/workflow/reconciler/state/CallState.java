@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state of the next call for a target. */
+/** The answer to the question whether a target needs a call, has one running, or waits. */
 public sealed interface CallState {
 
     /** No call is needed. Such a target has no stored state. */
     record Applied() implements CallState {}
 
+    /** A call is needed, and may begin as soon as pauses and waves allow. */
     record Due() implements CallState {}
 
     /**
@@ -33,6 +34,7 @@ public sealed interface CallState {
         }
     }
 
+    /** The last call has failed, and is repeated at a time. */
     record BackingOff(long until) implements CallState {}
 
     /** The last call has failed permanently, so the target waits for a change or a retry. */

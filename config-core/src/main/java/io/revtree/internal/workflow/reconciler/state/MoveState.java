@@ -1,6 +1,7 @@
 package io.revtree.internal.workflow.reconciler.state;
 
-/** The part that a path has in the moves of devices. */
+/** The part that a path has in unfinished moves. A move from {@code /a} to {@code /b} takes a removal at {@code /a}, which tells the driver the
+ * destination so that it spares the device, and then a call at {@code /b}. */
 public sealed interface MoveState {
 
     record None() implements MoveState {}
@@ -14,6 +15,7 @@ public sealed interface MoveState {
     /** One device leaves, and then another one arrives. */
     record Swapping(@Override String to, @Override String from) implements MoveState {}
 
+    /** Returns whether the next call is a removal, whatever the tree has at the path. */
     default boolean vacates() {
         return this instanceof Leaving || this instanceof Swapping;
     }

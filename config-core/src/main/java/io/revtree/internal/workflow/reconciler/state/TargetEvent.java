@@ -35,7 +35,7 @@ public sealed interface TargetEvent {
 
     record RolledBack(long commit, boolean removes) implements OfTree {}
 
-    /** The device may have any state, and may lack the commits from one on. */
+    /** The device may have any state, and may lack the commit {@code since} and all later ones. */
     record StateUnknown(long since) implements OfTree {}
 
     /** The device needs a call at once, however a running one ends. */
@@ -97,7 +97,7 @@ public sealed interface TargetEvent {
      */
     record Failed(Ending call, Lost loss, String error, long now, long nextTry, boolean isOfDevice) implements OfCall {}
 
-    /** The running call has not reached the device, so the knowledge from before it holds. */
+    /** The running call has not reached the device, which therefore is as it was {@code before}. */
     record Unreached(TargetState.Device before, boolean isSame, String error, long nextTry) implements OfCall {}
 
     /** The running call is past its time-out. */
@@ -120,16 +120,16 @@ public sealed interface TargetEvent {
     /** An operator has decided that the tree is right. */
     record Overruled() implements OfCall {}
 
-    /** The node of this path's device is at another path now, or at none if that is empty. */
+    /** The node of this path's device has moved to a destination; that is empty if the node has been deleted since. */
     record MovedTo(String destination) implements OfMove {}
 
-    /** A node has arrived that was added at one commit, and whose device lacks another one. */
+    /** A node has moved here from {@code source}. It was added by the commit {@code added}, and its device lacks the commits from {@code since} on. */
     record MovedFrom(String source, long added, long since, long time) implements OfMove {}
 
     /**
-     * The arriving node has left again.
+     * The node that was moving here has moved on, or was deleted.
      *
-     * @param stray its state, if the tree has lost it after the first call of its move has spared the device; otherwise null
+     * @param stray its state, if it was deleted after the removal at its old path had spared the device; otherwise null
      */
     record MovedOn(@Nullable ByteString stray) implements OfMove {}
 

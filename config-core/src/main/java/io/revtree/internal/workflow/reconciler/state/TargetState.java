@@ -4,7 +4,8 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 
 /**
- * The state of one target. Only {@link Transitions} changes it. A commit is named by its sequence, which is 0 if it is unknown. Immutable.
+ * The state of one target in a ledger: whether it needs a call, and what is known of its device. Only {@link Transitions} changes it. A commit
+ * is named by its sequence, which is 0 if it is unknown. Immutable.
  *
  * @param since the first commit that the target needs a call for
  * @param sinceTime the time since which it has not been applied
@@ -31,9 +32,9 @@ public record TargetState(
     }
 
     /**
-     * The facts by which removals and additions are ordered, since both may be of one device.
+     * The commits that removed or added the node. A removal may wipe the device of a node that was added later, so their order matters.
      *
-     * @param left at most the commit at which a node left the path
+     * @param left the commit at which a node left the path, or an earlier one
      * @param added the commit that added the node, here or before a move. If {@code since} is higher, that counts instead
      */
     public record TreeNode(Existence existence, long left, long added) {}
@@ -43,15 +44,16 @@ public record TargetState(
      *
      * @param hasResult whether the ledger has the result of a call
      * @param isUncertain whether it may have any state, so that only a success ends the need for a call
-     * @param mayBeWiped whether the last call is a removal that may have wiped the device of an addition
+     * @param mayBeWiped whether the last call is a removal that may have wiped the device of a newly added target
      * @param tried the state of the last call with a state, if that has not succeeded
-     * @param strays the states of nodes that were removed from here between the two calls of their moves. Each needs a removal
+     * @param strays the states of nodes that were deleted while they were moving here. The removal at the old path has spared such a device,
+     *     because it was to move, so each needs a further removal that wipes it
      */
     public record Device(
             boolean hasResult, boolean isUncertain, boolean mayBeWiped, ByteString tried, List<ByteString> strays) {}
 
     /**
-     * The calls since the last success.
+     * The failures since the last success.
      *
      * @param attempts the number of calls for the present state
      * @param error that of the last call, or the description of drift; empty for none
@@ -62,7 +64,7 @@ public record TargetState(
     public record Trouble(
             int attempts, String error, long time, long refusedBefore, boolean countsForBrake, boolean isAbsence) {}
 
-    /** Returns the state of a target that needs no call, with the facts that hold if an event makes it due. */
+    /** Returns the state of a target that needs no call. The other arguments count only if an event then makes it due. */
     public static TargetState applied(String path, long since, long time, Existence existence) {
         return new TargetState(
                 path,
@@ -137,7 +139,7 @@ public record TargetState(
         return !(move instanceof MoveState.None);
     }
 
-    /** Returns whether no brake holds the target. Its removal by any other commit than the rollback is held as ever. */
+    /** Returns whether a rollback has made the target due, so that no brake holds it. A removal by another commit is held nevertheless. */
     public boolean isUrgent() {
         return rollback > 0 && !countsAsRemoval();
     }

@@ -39,7 +39,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The one function from the state of a target and an event to its next state. An instance is the draft of that state. */
+/** The state machine of one target in a ledger: a pure function from a {@link TargetState} and a {@link TargetEvent} to the next state and
+ * its effects on other records. docs/design/ledger.md has its tables. An instance holds the fields of the next state while that is computed. */
 public final class Transitions {
 
     /** A consequence for other records, which the ledger carries out. */
@@ -48,7 +49,7 @@ public final class Transitions {
         RECORD_RESULT,
         /** The first call for a node has begun. */
         NOTE_ADDITION,
-        /** The additions that have overtaken this removal may be of the device that it has wiped. */
+        /** This removal may have wiped the device of a target that was added later and called earlier, so such targets are due again. */
         REPEAT_ADDITIONS,
         /** The destination of the move may have been called already, and needs its call after this one. */
         REPEAT_DESTINATION,
@@ -242,7 +243,8 @@ public final class Transitions {
     private void succeeded(Ending ended, boolean isRepeated) {
         if (ended.isRemoval()
                 && (isRepeated || (!ended.destination().isEmpty() && move.to().isEmpty()))) {
-            // The path keeps its device and its states: for a retry, or because the move that spared the device is off.
+            // Another removal must follow with the same states: for a retry, or to wipe a device that was spared for a
+            // cancelled move.
             dueAtOnce();
             return;
         }
@@ -310,7 +312,7 @@ public final class Transitions {
         tried = lost.tried().isEmpty() ? tried : lost.tried();
     }
 
-    /** A repetition that is running may be overtaken by the way back. */
+    /** If a call is running, the agent may undo the earlier one after it, so it has to be repeated. */
     private void fellBack(FellBack back) {
         call = call instanceof Running open ? open.repeated() : back.isSame() ? new Refused() : new Due();
         isUncertain = true;
@@ -341,7 +343,8 @@ public final class Transitions {
         }
     }
 
-    /** A stray needs the path for its removal. The device that has come back then leaves by a move to the same path, which spares it. */
+    /** Returns the move of a path whose own node is back before its device has left. If a stray still needs a wiping removal at this path, the
+     * own device first leaves by a move to the same path, which spares it. */
     private MoveState comingBack() {
         return strays.isEmpty()
                 ? move.withoutLeaving()

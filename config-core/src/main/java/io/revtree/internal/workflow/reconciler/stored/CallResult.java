@@ -119,7 +119,10 @@ public final class CallResult {
     }
 
     public AgentCall agentCall() {
-        return new AgentCall(row.getNumber(), row.getCommit(), CallEnding.valueOf(row.getEnding().name()));
+        return new AgentCall(
+                row.getNumber(),
+                row.getCommit(),
+                CallEnding.valueOf(row.getEnding().name()));
     }
 
     public CallResult with(AgentCall call) {

@@ -321,7 +321,8 @@ public final class LedgerRecords {
             return tree;
         }
         Header next = header(true);
-        Tree written = tree.withRoot(next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray()));
+        Tree written =
+                tree.withRoot(next.equals(stored) ? tree.root() : tree.root().withOwn(next.toByteArray()));
         for (SideTable<?> table : tables()) {
             written = table.writeTo(written);
         }

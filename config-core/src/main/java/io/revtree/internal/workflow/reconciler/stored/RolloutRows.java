@@ -48,9 +48,16 @@ final class RolloutRows {
             Failure.Cause.CHECK_FAILED,
             Failure.Cause.UNRECOVERED);
     private static final List<Halt.Cause> HALT_CAUSES = List.of(
-            Halt.Cause.STOPPED, Halt.Cause.REFUSED, Halt.Cause.TIMED_OUT, Halt.Cause.CHECK_FAILED, Halt.Cause.UNRECOVERED);
+            Halt.Cause.STOPPED,
+            Halt.Cause.REFUSED,
+            Halt.Cause.TIMED_OUT,
+            Halt.Cause.CHECK_FAILED,
+            Halt.Cause.UNRECOVERED);
     private static final List<Failure.Handling> HANDLINGS = List.of(
-            Failure.Handling.BLOCKING, Failure.Handling.CORRECTED, Failure.Handling.TOLERATED, Failure.Handling.ACCEPTED);
+            Failure.Handling.BLOCKING,
+            Failure.Handling.CORRECTED,
+            Failure.Handling.TOLERATED,
+            Failure.Handling.ACCEPTED);
 
     private static final Map<Class<? extends WaveStage>, CarrierRow.Stage> STAGES = Map.of(
             WaveStage.Waiting.class, CarrierRow.Stage.WAITING,
@@ -236,7 +243,8 @@ final class RolloutRows {
     static ProofRow cohortRow(String key, PassedTargets.Cohort cohort) {
         return ProofRow.newBuilder()
                 .setKey(key)
-                .addAllIds(cohort.groups().stream().map(ChangeGroup::id).sorted().toList())
+                .addAllIds(
+                        cohort.groups().stream().map(ChangeGroup::id).sorted().toList())
                 .addAllTargets(cohort.targets())
                 .build();
     }

@@ -51,7 +51,8 @@ public final class RolloutTables {
         Plan plan = header.getStaging().getPlan();
         targets = new TableMap<>(
                 new SideTable<>(tree, Header.CARRIERS_FIELD_NUMBER, CarrierRow.class),
-                new TableMap.Codec<>(TargetKeys::key, RolloutRows::path, rows::target, (path, target) -> rows.row(target)),
+                new TableMap.Codec<>(
+                        TargetKeys::key, RolloutRows::path, rows::target, (path, target) -> rows.row(target)),
                 stored -> plan.getMembers() == 0 ? stored : withStageFromPermit(stored, unedited, plan.getLastWave()),
                 this::noteStage);
         halts = numbered(

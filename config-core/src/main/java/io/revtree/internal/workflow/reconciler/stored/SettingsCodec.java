@@ -23,7 +23,9 @@ final class SettingsCodec {
                 header.getBranch(),
                 header.hasAgents()
                         ? new StoredSettings.ForAgents(
-                                decode(header.getAgents()), header.getAgents().getRegistered(), header.getHasPredecessor())
+                                decode(header.getAgents()),
+                                header.getAgents().getRegistered(),
+                                header.getHasPredecessor())
                         : null,
                 new WavePolicy(
                         policy.getWaves(),

@@ -28,9 +28,9 @@ final class ModelFleet {
     final Map<String, Map<String, String>> tree = new TreeMap<>();
     final Map<String, Map<String, String>> devices = new TreeMap<>();
     final Set<String> off = new TreeSet<>();
-    final RolloutState state =
-            new RolloutState(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), RolloutState.Counters.NONE);
-    
+    final RolloutState state = new RolloutState(
+            new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), RolloutState.Counters.NONE);
+
     final DeviceOracle oracle;
 
     private final WaveRules rules;
@@ -54,7 +54,12 @@ final class ModelFleet {
 
     /** Returns a planner for the last commit. */
     Planner planner() {
-        return new Planner(state, rules, commit, new RolloutRecord.Start(ByteString.EMPTY, 0), (target, changes) -> passed.put(target.path(), device(target.path())));
+        return new Planner(
+                state,
+                rules,
+                commit,
+                new RolloutRecord.Start(ByteString.EMPTY, 0),
+                (target, changes) -> passed.put(target.path(), device(target.path())));
     }
 
     static List<String> hosts(int from, int to) {
@@ -143,9 +148,8 @@ final class ModelFleet {
         List<String> touched = all().stream()
                 .filter(host -> !wanted(host).equals(previous.getOrDefault(host, Map.of())))
                 .toList();
-        boolean mends = touched.stream()
-                .map(state::target)
-                .allMatch(target -> target != null && target.failure() != null);
+        boolean mends =
+                touched.stream().map(state::target).allMatch(target -> target != null && target.failure() != null);
         touched.forEach(host -> describe(host, mends, restores));
         follow();
     }
@@ -189,7 +193,8 @@ final class ModelFleet {
                 .findFirst()
                 .orElse(change.madeBy(commit, author, restores)));
         Ring ring = rings == 1 ? Ring.UNSET : new Ring(ring(host), "ring");
-        var pending = new PendingChanges(changes, ring, "", old == null ? commit : old.pending().since(), ByteString.EMPTY);
+        var pending = new PendingChanges(
+                changes, ring, "", old == null ? commit : old.pending().since(), ByteString.EMPTY);
         planner().handle(host, new RolloutEvent.Changed(pending, mends));
     }
 
@@ -202,7 +207,11 @@ final class ModelFleet {
                 continue;
             }
             describe(host, false, false);
-            planner().handle(host, new RolloutEvent.PresenceKnown(off.contains(host) ? Presence.ABSENT : Presence.PRESENT, false));
+            planner()
+                    .handle(
+                            host,
+                            new RolloutEvent.PresenceKnown(
+                                    off.contains(host) ? Presence.ABSENT : Presence.PRESENT, false));
             if (needsCall(host)) {
                 planner().handle(host, RolloutEvent.OfDevice.STALE);
             } else if (!has(device(host), REFUSED)) {
@@ -214,7 +223,9 @@ final class ModelFleet {
             }
         }
         planner().updateHalts();
-        state.halts().forEach(halt -> assertThat(state.rollouts()).map(RolloutRecord::number).containsAll(halt.rollouts()));
+        state.halts()
+                .forEach(halt ->
+                        assertThat(state.rollouts()).map(RolloutRecord::number).containsAll(halt.rollouts()));
     }
 
     private boolean needsCall(String host) {
@@ -264,8 +275,11 @@ final class ModelFleet {
             return false;
         }
         WaveStage stage = target.stage();
-        boolean mayRetry = stage.retryPermit() == RetryPermit.UNLIMITED || (stage.retryPermit() == RetryPermit.NEEDS_SLOT && state.hasRetrySlot());
-        return stage instanceof WaveStage.Admitted || (needsCall(host) && (stage instanceof WaveStage.Called || (stage instanceof WaveStage.Waiting && mayRetry)));
+        boolean mayRetry = stage.retryPermit() == RetryPermit.UNLIMITED
+                || (stage.retryPermit() == RetryPermit.NEEDS_SLOT && state.hasRetrySlot());
+        return stage instanceof WaveStage.Admitted
+                || (needsCall(host)
+                        && (stage instanceof WaveStage.Called || (stage instanceof WaveStage.Waiting && mayRetry)));
     }
 
     private void call(String host) {
@@ -290,7 +304,9 @@ final class ModelFleet {
         if (state.hasOpenWave()) {
             planner().waves().requestProbes(member -> off.contains(member.path()));
             planner().waves().timeOut();
-            planner().waves().close(state.targetsToCheck().stream().anyMatch(host -> has(device(host), "!")) ? "ill" : null);
+            planner()
+                    .waves()
+                    .close(state.targetsToCheck().stream().anyMatch(host -> has(device(host), "!")) ? "ill" : null);
             follow();
         }
     }

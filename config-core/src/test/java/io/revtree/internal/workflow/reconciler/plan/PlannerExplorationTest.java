@@ -112,8 +112,9 @@ class PlannerExplorationTest {
             fleet.switchOn(fleet.off);
             fleet.run();
             assertThat(fleet.behind()).isEmpty();
-            assertThat(List.of(fleet.state.targets(), fleet.state.halts(), fleet.state.rollouts())).allMatch(List::isEmpty);
- assertThat(fleet.state.passed().isEmpty()).isTrue();
+            assertThat(List.of(fleet.state.targets(), fleet.state.halts(), fleet.state.rollouts()))
+                    .allMatch(List::isEmpty);
+            assertThat(fleet.state.passed().isEmpty()).isTrue();
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + history + ": " + e.getMessage(), e);
         }

@@ -108,14 +108,20 @@ class PlannerTest {
             fleet.edit(hosts(0, 2), "a", REFUSED);
             fleet.edit(hosts(0, 2), "b", "1/");
         });
-        fleet.planner().handle("h000", new RolloutEvent.FailedEarlier(
-                Failure.Cause.CHECK_FAILED,
-                Failure.Handling.BLOCKING,
-                change -> change.place().equals("b")));
-        fleet.planner().handle("h001", new RolloutEvent.FailedEarlier(
-                Failure.Cause.CHECK_FAILED,
-                Failure.Handling.BLOCKING,
-                change -> change.place().equals("a")));
+        fleet.planner()
+                .handle(
+                        "h000",
+                        new RolloutEvent.FailedEarlier(
+                                Failure.Cause.CHECK_FAILED,
+                                Failure.Handling.BLOCKING,
+                                change -> change.place().equals("b")));
+        fleet.planner()
+                .handle(
+                        "h001",
+                        new RolloutEvent.FailedEarlier(
+                                Failure.Cause.CHECK_FAILED,
+                                Failure.Handling.BLOCKING,
+                                change -> change.place().equals("a")));
         assertThat(fleet.wave()).containsExactly("h001");
     }
 
@@ -392,8 +398,7 @@ class PlannerTest {
         fleet.planner().waves().skip(1);
         assertThat(fleet.state.passed().counts())
                 .containsKey(ChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "b", "b", "1")))
-                .doesNotContainKey(
-                        ChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "a", "a", REFUSED)));
+                .doesNotContainKey(ChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "a", "a", REFUSED)));
     }
 
     @Test
@@ -551,7 +556,11 @@ class PlannerTest {
         fleet.open();
         fleet.set(CANARY, "b", "2");
         fleet.set(CANARY, "c", "3");
-        fleet.planner().handle("h000", new RolloutEvent.AlsoSent( Set.of(Change.of(Change.Kind.FIELD, "b", "b", "2").id())));
+        fleet.planner()
+                .handle(
+                        "h000",
+                        new RolloutEvent.AlsoSent(Set.of(
+                                Change.of(Change.Kind.FIELD, "b", "b", "2").id())));
         assertThat(fleet.state.targets())
                 .flatExtracting(target -> target.stage().sent())
                 .extracting(Change::place)

@@ -39,7 +39,6 @@ class TargetTableTest {
     private static final List<String> PATHS = List.of("/hosts/a", "/hosts/b", "/links/a", LONG + "1", LONG + "2");
 
     private final Trees trees = Trees.of(Header.getDefaultInstance());
-    
 
     private Tree treeOf(Pending... rows) {
         return Tree.of(
@@ -70,8 +69,8 @@ class TargetTableTest {
                 TargetTable edited = new TargetTable(tree, header.build(), () -> false);
                 assertThat(edited.put(state, state.hasResult())).as(where).isEqualTo(old);
                 tree = edited.table().writeTo(tree);
- edited.writeTo(header);
- edited.writeTo(header.getStagingBuilder().getPlanBuilder());
+                edited.writeTo(header);
+                edited.writeTo(header.getStagingBuilder().getPlanBuilder());
 
                 TargetTable read = tableOf(tree);
                 assertThat(read.all()).as(where).containsExactlyInAnyOrderElementsOf(model.values());
@@ -105,8 +104,7 @@ class TargetTableTest {
 
         second.put(TargetState.applied("/hosts/b"), true);
         assertThat(second.table().isEdited()).isTrue();
-        assertThat(changes(tableOf(tree), second))
-                .containsExactly(Arrays.asList(due("/hosts/b"), null));
+        assertThat(changes(tableOf(tree), second)).containsExactly(Arrays.asList(due("/hosts/b"), null));
         assertThat(changes(null, second)).containsExactly(Arrays.asList(null, due("/hosts/a")));
     }
 
@@ -120,7 +118,7 @@ class TargetTableTest {
                         .setStage(taken.setCalled(true).setExempt(true))
                         .build());
         AtomicBoolean isOfRelease04 = new AtomicBoolean(true);
- TargetTable table = new TargetTable(tree, Header.getDefaultInstance(), isOfRelease04::get);
+        TargetTable table = new TargetTable(tree, Header.getDefaultInstance(), isOfRelease04::get);
 
         PATHS.forEach(path -> table.put(due(path), false));
         assertThat(PATHS).filteredOn(path -> table.isUncalledIn(7, path)).containsExactly("/hosts/a");
