@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * The facts that an agent states about itself when it asks for a call. Numbers of calls repeat in a restored or copied tree, so the name
  * of a call includes its commit.
  *
- * @param number that of the last call that it has received, however that has ended; 0 if it knows of none
- * @param commit that of this call, in hexadecimal digits
+ * @param number the number of the last call that it has received, however that has ended; 0 if it knows of none
+ * @param commit the commit of this call, in hexadecimal digits
  * @param path the target of this call if the agent serves a pattern; otherwise empty
  * @param process tells two agents of a single target apart; may be empty
  * @param isLasting whether its state lasts as long as its host, so that a host without a call is a new one
@@ -64,6 +64,14 @@ public record AgentStatement(
             throw new IllegalArgumentException("not the statement of an agent");
         }
         return read;
+    }
+
+    public boolean namesCall() {
+        return number != 0;
+    }
+
+    public boolean servesPattern() {
+        return !path.isEmpty();
     }
 
     /** Returns the value of the header. */

@@ -10,7 +10,7 @@ public record CallGate(LedgerRecords records, WaveClock clock) {
 
     /** Returns whether a call may begin unless the reconciler is paused, or has no free slot. */
     public boolean allows(TargetState target) {
-        return !target.waits() && !isHeld(target) && !PendingMoves.waitsForRemoval(records, target);
+        return !target.isStuck() && !isHeld(target) && !PendingMoves.waitsForRemoval(records, target);
     }
 
     /** Returns whether the waves or the window keep a target from a call that it needs. */
@@ -18,7 +18,7 @@ public record CallGate(LedgerRecords records, WaveClock clock) {
         if (!records.hasWaves()
                 || target.isApplied()
                 || target.isRunning()
-                || target.waits()
+                || target.isStuck()
                 || target.permit().isFree()
                 || isInMidMove(target)) {
             return false;

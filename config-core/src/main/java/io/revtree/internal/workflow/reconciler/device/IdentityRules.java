@@ -87,6 +87,8 @@ public final class IdentityRules {
     public void apply() {
         Supplier<List<String>> all = () -> TargetListing.all(records, "/");
         for (List<String> edited = claims.takeOutdated(all); !edited.isEmpty(); edited = claims.takeOutdated(all)) {
+            // The devices that have lost a target, each with those targets; and all devices that the edited targets
+            // claim.
             Map<String, Set<String>> released = new LinkedHashMap<>();
             Set<String> concerned = new LinkedHashSet<>();
             head.readingAhead(edited, records).forEach(path -> {
@@ -112,12 +114,14 @@ public final class IdentityRules {
                 .forEach(device -> repeatOthers(device, Set.of(path)));
     }
 
+    /** Repeats the targets that want a device, except one that was alone in changing it. */
     private void repeatOthers(String device, Set<String> callers) {
         claims.targets(Role.WANTS, device)
                 .filter(path -> !callers.equals(Set.of(path)))
                 .forEach(repeat);
     }
 
+    /** Computes the claims of a target from its node, its applied and its tried state, and its running call. */
     private Set<Claim> claimsOf(TargetState row) {
         String path = row.path();
         CallResult last = Objects.requireNonNullElse(records.result(path), CallResult.NONE);
@@ -151,6 +155,7 @@ public final class IdentityRules {
         return all;
     }
 
+    /** Turns the removal of a target into a move, if its device has a successor. Any earlier destination loses its source. */
     private void moveToSuccessor(String path) {
         TargetState leaver = records.state(path);
         String successor = successorOf(leaver);
@@ -165,7 +170,7 @@ public final class IdentityRules {
             }
         }
         if (!successor.equals(path)
-                && !records.state(path).waits()
+                && !records.state(path).isStuck()
                 && !PendingMoves.hasSource(records, records.state(successor))) {
             repeat.accept(successor);
             TargetState due = records.state(successor);

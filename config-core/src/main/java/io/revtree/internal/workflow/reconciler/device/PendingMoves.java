@@ -38,7 +38,7 @@ public final class PendingMoves {
                                 records.claims().atDeviceOf(destination.path(), DeviceClaims.Role.LEAVES))
                         .distinct()
                         .map(records::state)
-                        .filter(source -> source.move().to().equals(destination.path()) && !source.waits());
+                        .filter(source -> source.move().to().equals(destination.path()) && !source.isStuck());
     }
 
     static boolean hasSource(LedgerRecords records, TargetState destination) {

@@ -55,7 +55,7 @@ public final class CommitState {
 
     /**
      * @param own the tree without inherited values: one in the store, or one with the stored types of the commit's schema
-     * @param birth that of the branch's ref. Commits of one birth descend from each other along first parents
+     * @param birth the birth of the branch. Commits of one birth descend from each other along first parents
      */
     public CommitState(Repository repository, CommitObject commit, Tree own, long birth) {
         this(repository, commit, own, birth, repository.effective(commit.schema(), commit.schema(), own, own));
@@ -87,7 +87,7 @@ public final class CommitState {
                 repository.effective(earlier.commit.schema(), commit.schema(), own, own));
     }
 
-    /** Returns the heirs at a path and below it. */
+    /** Returns the nodes at a path and below it that inherit values. */
     public Stream<EffectiveNode> heirsWithin(ConfigPath path) {
         return effective == null || !own.exists(path) ? Stream.empty() : effective.heirsWithin(own, path);
     }
@@ -136,6 +136,7 @@ public final class CommitState {
                 });
     }
 
+    /** Returns whether a node exists. A damaged one does, so that damage never leads to a removal. */
     public boolean has(String target) {
         return unlessDamaged(() -> own.find(ConfigPath.parse(target)) != null, true);
     }
@@ -249,13 +250,15 @@ public final class CommitState {
         return repository.programSchema().fitTo(commit.schema()).unknown();
     }
 
+    /** Returns the number of migrations up to this commit that have rewritten values. */
     public int era() {
         return repository.schemas().eraOf(commit.schema());
     }
 
     /**
-     * Returns a {@link #content} of a target from an era as the rewrites since have converted it. It keeps removed and replaced values,
-     * which the device still has. It is empty for a later era, as after a reset of the branch.
+     * Converts a recorded {@link #content} of a target from an earlier era to the types of this commit. Unlike the migrations themselves, this
+     * keeps the values that they have removed or replaced, since the device still has those. A copy from a later era, as after a reset of the
+     * branch, cannot be converted, and gives an empty result.
      */
     public ByteString rewritten(String target, ByteString copy, int era) {
         if (era >= era() || copy.isEmpty()) {
@@ -282,7 +285,7 @@ public final class CommitState {
                 : convertedBy(ForwardConversion.ofDevices(schema(), older.era()), older, path);
     }
 
-    /** Returns the same for the whole state of an earlier era, of which only digests are taken. */
+    /** Converts the whole state of an earlier era in the same way. The result is good only for its digests. */
     CommitState rewrittenForDigests(CommitState older) {
         return convertedBy(ForwardConversion.ofDevices(schema(), older.era()).forComparison(), older, ConfigPath.ROOT);
     }
@@ -297,7 +300,7 @@ public final class CommitState {
         return new CommitState(repository, commit, conversion.at(given, path, like, effect -> {}), birth, null);
     }
 
-    /** Returns an earlier {@link #content} of a target without the values that migrations have dropped since. */
+    /** Returns a recorded {@link #content} of a target as a driver may get it: without the values that migrations have dropped since. */
     public ByteString converted(String target, ByteString copy) {
         TreeSchema schema = schema();
         return schema.migrations().isEmpty()

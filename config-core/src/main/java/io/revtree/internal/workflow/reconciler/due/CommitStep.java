@@ -12,14 +12,14 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The change from one commit of a branch to a later one, with both trees in one context. Thread-safe. */
+/** The change from one commit of a branch to a later one, which tells the targets that it makes due. Both trees have the same types. Thread-safe. */
 public record CommitStep(CommitState before, CommitState after) {
 
     public long sequence() {
         return after.commit().sequence();
     }
 
-    /** Returns the targets that may have become due, without reading their nodes. The cost follows the change. */
+    /** Returns the targets of {@link #madeDue}, and perhaps others whose nodes turn out to be equal. It does not read their nodes. */
     public Set<String> affected(LedgerRecords records) {
         return targets(records, path -> true, ReaderIndex.Filter.CURRENT);
     }
@@ -60,6 +60,7 @@ public record CommitStep(CommitState before, CommitState after) {
         return differ(before.digest(read), after.digest(read));
     }
 
+    /** Damage counts as a difference even on both sides, since it may hide one. */
     private static boolean differ(ByteString one, ByteString other) {
         return !one.equals(other) || one.equals(Read.DAMAGED);
     }

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The search for the moves of targets between an earlier commit and the head. {@link Moves} recognises a moved node only by its unchanged
- * content, so each commit is examined separately: commit 5 may move a node, and commit 6 edit it. A merge or a revert can combine a move with edits; its targets are traced through the commits that it sums up.
- * Missing history only makes moves look like removals and additions. Not thread-safe.
+ * content, so each commit is examined separately: commit 5 may move a node, and commit 6 edit it. A merge or a revert can combine a move with
+ * edits; its targets are traced through the commits that it sums up. Missing history only makes moves look like removals and additions. Not
+ * thread-safe.
  */
 public final class MoveHistory {
 
@@ -66,8 +67,12 @@ public final class MoveHistory {
         this.merges = merges;
     }
 
-    /** Returns the path at the head, or {@link #GONE}, by the path at an earlier commit, for the places that moves have touched. */
+    /**
+     * Returns where the targets of an earlier commit are at the head: a path or {@link #GONE}, for those that moves have concerned. After a
+     * move from {@code /a} to {@code /b} and one from {@code /b} to {@code /c}, it has {@code /a} at {@code /c}, and {@code /b} as gone.
+     */
     public Map<String, String> since(CommitObject start) {
+        // The path at the start, by the path that the node has after the commits so far.
         Map<String, String> origins = new HashMap<>();
         Map<String, String> destinations = new TreeMap<>();
         List<CommitObject> commits = commitsFrom(start);
@@ -163,7 +168,7 @@ public final class MoveHistory {
         }
     }
 
-    /** Adds the moves of a merged branch, or of the commits that a step skips. */
+    /** Adds the moves that a merged branch has made, or the commits that a step sums up. Later edits there have hidden them from {@link Moves}. */
     private void addMerged(CommitStep step, Edit change) {
         CommitObject after = step.after().commit();
         CommitObject tip = step.before().commit().id().equals(after.firstParent()) ? mergedBy(after) : after;
@@ -188,7 +193,10 @@ public final class MoveHistory {
         }
     }
 
-    /** Adds the moves back to an earlier path and state, as by a revert, a restore or a rollback. */
+    /**
+     * Adds the moves back to an earlier path and state. If a node was moved and edited, and one revert undoes both, the contents differ, and
+     * only the history shows that the new node is the old one.
+     */
     private void addUndone(CommitStep step, Edit change) {
         Set<String> moved = Set.copyOf(change.sources.values());
         if (removesAndAdds(step, only(change.targets, path -> !moved.contains(path)))) {
@@ -210,9 +218,9 @@ public final class MoveHistory {
     }
 
     /**
-     * Follows targets from a commit back along first parents, each until it has a wanted path and digest, or was added.
+     * Follows targets from a commit back through their moves, each until it has a wanted path and digest, or until the commit that added it.
      *
-     * @return the given paths by those that were found
+     * @return each path that was found, with the given path that led to it
      */
     private Map<String, String> trace(CommitObject tip, Set<String> targets, BiPredicate<String, ByteString> isWanted) {
         Map<String, String> open = new HashMap<>();

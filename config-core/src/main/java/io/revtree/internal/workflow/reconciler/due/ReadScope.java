@@ -9,8 +9,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scope of a diff that finds the recorded reads whose results may differ. It enters only paths that lead to a read, so its cost
- * follows the change and not the number of reads.
+ * The scope of a diff that finds the recorded reads whose results may differ between two trees.
+ *
+ * <p>Suppose calls have read {@code /profiles/lab} and {@code /profiles/office}, and a commit edits the first and a switch. The diff asks this
+ * scope before it descends into each changed node. It enters {@code /profiles}, reports the read of {@code lab}, and skips {@code /switches}. So
+ * the cost follows the change, and not the number of reads.
  */
 final class ReadScope implements DiffScope {
 
@@ -41,7 +44,10 @@ final class ReadScope implements DiffScope {
                 : null;
     }
 
-    /** An empty container or an unset child comes and goes with its node, and a list without keys is compared as a whole. */
+    /**
+     * Reports all reads below a node that was added or removed. The diff does not descend into its empty containers, its unset children or
+     * its lists without keys, although a read of them gives another result now.
+     */
     @Override
     public void accept(NodeChange change) {
         if (change.kind() != ChangeKind.UPDATE) {

@@ -38,18 +38,20 @@ public final class Resealer {
     private final Repository repository;
     private final Timeline timeline;
 
+    private final Recodings recodings;
     private boolean hasSealed;
 
     public Resealer(Repository repository, Timeline timeline) {
         this.repository = repository;
         this.timeline = timeline;
+        this.recodings = new Recodings(timeline);
     }
 
     /**
      * Returns an input in which each digest that was true before a resealing or a rewrite is replaced by the one that is true after it.
      *
-     * @param sequence that of the commit which the digests are true for; negative if the head does not descend from it
-     * @param era that of the same commit
+     * @param sequence the sequence of the commit which the digests are true for; negative if the head does not descend from it
+     * @param era the era of the same commit
      */
     public TargetInput translated(String path, TargetInput input, long sequence, int era) {
         return new TargetInput(
@@ -78,12 +80,13 @@ public final class Resealer {
                 .toList();
     }
 
+    /** Takes a digest through each recoding before which the tree had just that digest. If it had another one, the target was due anyway. */
     private ByteString translated(
             ByteString old, ConfigPath place, Function<CommitState, ByteString> digests, long sequence, int era) {
         ByteString digest = old;
         int reached = era;
         try {
-            for (CommitStep step : sequence < 0 ? List.<CommitStep>of() : timeline.recodingsAfter(sequence, era)) {
+            for (CommitStep step : sequence < 0 ? List.<CommitStep>of() : recodings.after(sequence, era)) {
                 if (step.before().era() == reached && digest.equals(digests.apply(step.before()))) {
                     // The digest of damage must never be recorded as applied, or any later damage would count as
                     // applied too.

@@ -6,17 +6,18 @@ import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.graph.Commits;
 import io.revtree.internal.commit.repository.Repository;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The commits along the first parents of one head, by sequence. Where commits are pruned, a search answers with the earliest one possible. Not thread-safe. */
+/**
+ * The commits along the first parents of one head, by sequence. Where commits are pruned, a search answers with the earliest one possible.
+ * Not thread-safe.
+ */
 public final class Timeline {
 
     private static final int STATES_KEPT_MAX = 1_024;
@@ -27,7 +28,7 @@ public final class Timeline {
     private final Repository repository;
     private final CommitState head;
     private final Map<Long, Optional<CommitState>> states = new HashMap<>();
-    private final Map<Long, List<CommitStep>> recodings = new HashMap<>();
+
     private final Map<Long, List<CommitStep>> rollbackSteps = new HashMap<>();
 
     public Timeline(Repository repository, CommitState head) {
@@ -39,7 +40,7 @@ public final class Timeline {
         return head;
     }
 
-    /** A commit that may be pruned, with its time or that of a later one. */
+    /** A commit that a search has found. If it was pruned, its time is unknown, and that of the nearest later commit stands in. */
     public record Point(long sequence, long time) {}
 
     /**
@@ -86,30 +87,6 @@ public final class Timeline {
         return first.sequence();
     }
 
-    /**
-     * Returns the steps after a sequence that gave values other bytes and no other meaning, oldest first: those that only sealed secrets
-     * anew, and the rewrites of migrations. Pruned ones are missing.
-     *
-     * @param era that at the sequence
-     */
-    List<CommitStep> recodingsAfter(long sequence, int era) {
-        return recodings.computeIfAbsent(sequence, after -> {
-            List<CommitStep> steps = new ArrayList<>(stepsAfter(after, CommitObject::isSchemaUpgrade));
-            steps.replaceAll(step -> new CommitStep(step.before(), step.after().layeredAs(step.before())));
-            IntStream.range(era, head.era())
-                    .mapToLong(past ->
-                            firstWith(after + 1, state -> state.era() > past).sequence())
-                    .distinct()
-                    .mapToObj(this::stepTo)
-                    .filter(step ->
-                            step != null && step.before().era() < step.after().era())
-                    .forEach(step ->
-                            steps.add(new CommitStep(step.before(), step.after().rewrittenForDigests(step.before()))));
-            steps.sort(Comparator.comparingLong(CommitStep::sequence));
-            return steps;
-        });
-    }
-
     /** Returns the commits after a sequence that roll others back and can still be read, oldest first. */
     public List<CommitStep> rollbackStepsAfter(long sequence) {
         return rollbackSteps.computeIfAbsent(
@@ -128,7 +105,8 @@ public final class Timeline {
         return Math.max(sequence, head.commit().sequence() - SEARCHED_MAX);
     }
 
-    private List<CommitStep> stepsAfter(long sequence, Predicate<CommitObject> isWanted) {
+    /** Returns the steps of the wanted commits after a sequence that have changed the tree, the oldest first. */
+    List<CommitStep> stepsAfter(long sequence, Predicate<CommitObject> isWanted) {
         List<CommitStep> found = new ArrayList<>();
         for (CommitObject commit : commitsAfter(sequence, isWanted)) {
             CommitStep step = stepTo(commit.sequence());

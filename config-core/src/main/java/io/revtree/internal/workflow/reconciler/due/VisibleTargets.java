@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The targets of a reconciler that one caller may read. The others must seem not to exist. Thread-safe.
  *
- * @param root the state of the tree's root in the set of the caller's nodes; null for a caller who has all
+ * @param root the matcher of the nodes that the caller may read, positioned at the root of the tree; null if the caller may read all
  */
 public record VisibleTargets(@Nullable SetState root) {
 
@@ -27,19 +27,19 @@ public record VisibleTargets(@Nullable SetState root) {
         return root == null;
     }
 
-    /** Returns whether the caller has the own fields of a node. */
+    /** Returns whether the caller may read a node's own fields. */
     public boolean has(String path) {
         SetState state = at(path);
         return root == null || (state != null && state.has());
     }
 
-    /** Returns whether the caller has a node with all below it, any of which an error of its call can quote. */
+    /** Returns whether the caller may read a node with all below it, any of which an error of its call can quote. */
     public boolean hasWhole(String path) {
         SetState state = at(path);
         return root == null || (state != null && state.isAll());
     }
 
-    /** Returns whether the caller has anything at or below a path. */
+    /** Returns whether the caller may read anything at or below a path. */
     public boolean hasPart(String path) {
         SetState state = at(path);
         return root == null || (state != null && !state.isNone());
@@ -50,6 +50,7 @@ public record VisibleTargets(@Nullable SetState root) {
         return !hasWhole(Read.find(records.settings().pattern()).path().toString());
     }
 
+    /** Returns the matcher at a path; null if the caller may read all, or if the schema lacks the path. */
     private @Nullable SetState at(String path) {
         try {
             return root == null ? null : root.at(ConfigPath.parse(path));
@@ -58,14 +59,14 @@ public record VisibleTargets(@Nullable SetState root) {
         }
     }
 
-    /** Returns the first visible targets as {@link TargetListing#page} does. Places that the caller has nothing of are not read. */
+    /** Returns the first visible targets as {@link TargetListing#page} does. It reads only the places that the caller may read a part of. */
     public List<String> targetsAt(
             LedgerRecords records, String place, String after, boolean isPendingOnly, long limit) {
         SetState state = at(place);
-        if (root == null || state == null || state.isAll()) {
-            return root != null && state == null
-                    ? List.of()
-                    : TargetListing.page(records, place, after, isPendingOnly, limit);
+        if (root == null || (state != null && state.isAll())) {
+            return TargetListing.page(records, place, after, isPendingOnly, limit);
+        } else if (state == null) {
+            return List.of();
         }
         return state.places(ConfigPath.parse(place), PLACES_MAX).stream()
                 .flatMap(each -> firstAt(records, each.toString(), after, isPendingOnly, limit))

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The field by which the targets of a roll-out are ordered, in one state of the tree. Immutable. */
+/** The field of {@code --wave-by} in one state of the tree, which gives each target its {@link Ring}. Immutable. */
 public final class WaveField {
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
@@ -46,7 +46,7 @@ public final class WaveField {
         }
     }
 
-    /** Returns whether some target has a 0 that counts as unset, and so comes last. */
+    /** Returns whether a target may have the ring 0 in a field where protobuf cannot tell 0 from unset, so that it comes last instead of first. */
     public boolean losesZero(TargetPattern pattern) {
         return losesZero
                 && state.unlessDamaged(
@@ -56,7 +56,7 @@ public final class WaveField {
                         false);
     }
 
-    /** Returns the value of a target. A removed one has that of its applied state. */
+    /** Returns the ring of a target. A removed one has that of its applied state, if the records are given. */
     public Ring of(String path, @Nullable LedgerRecords records) {
         try {
             Message node = field == null ? null : node(path, records);

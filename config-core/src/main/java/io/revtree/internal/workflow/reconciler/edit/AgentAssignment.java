@@ -11,12 +11,16 @@ import java.util.Objects;
 /**
  * The input of an agent's call.
  *
- * @param settings those with which it began
- * @param isRollback whether the call only brings a rollback, from which no agent falls back; known only where it begins
+ * @param settings the settings with which the call began, which may have changed since
+ * @param isRollback whether the call only brings a rollback, which an agent must not undo even if it then loses contact. It is false in
+ *     {@link #ofFetched}
  */
 public record AgentAssignment(Assignment call, AgentSettings settings, boolean isRollback) {
 
-    /** Returns the input of a running call once more, without its reads, given the state of the commit that its agent has fetched. */
+    /**
+     * Builds the input of a running call again from the records, so that any server can record its agent's report. The caller has yet to
+     * {@linkplain Assignment#record record} its reads.
+     */
     public static AgentAssignment ofFetched(
             InstanceContext context,
             LedgerRecords records,
@@ -27,12 +31,12 @@ public record AgentAssignment(Assignment call, AgentSettings settings, boolean i
         var attempt = new Assignment.Attempt(
                 call.number(),
                 row.trouble().attempts(),
-                false,
+                /* isCertain= */ false,
                 records.callFormat().isNative());
         CallLimits limits = records.settings().requireAgents().settings().limits();
         return new AgentAssignment(
-                new Assignment(context, state, records.result(row.path()), row, attempt, true),
+                new Assignment(context, state, records.result(row.path()), row, attempt, /* isForAgent= */ true),
                 new AgentSettings(fetched.reads(), fetched.readsReferences(), fetched.isSealed(), limits),
-                false);
+                /* isRollback= */ false);
     }
 }

@@ -126,7 +126,7 @@ public final class AgentEdit {
         CallResult last = records.result(path);
         boolean isOpen = row.isRunning(number);
         boolean isLast = last != null && last.agentCall().number() == number;
-        if (isOpen && call != null) {
+        if (isOpen && call != null) { // the usual case
             switch (ending) {
                 case APPLIED -> calls.succeeded(call);
                 case REFUSED -> calls.failed(call, error, null, true);
@@ -142,14 +142,17 @@ public final class AgentEdit {
                             isOfDevice);
             }
         } else if (last != null && isLast && last.agentCall().ending() == ending) {
-            return true;
+            return true; // a repeated report
         } else if (last != null
                 && isLast
                 && ending == CallEnding.FELL_BACK
                 && (!row.isRunning() || edit.head().isSameFor(path, last.input()))) {
+            // The agent has undone a call whose end is recorded already.
             fellBack(path, last);
             edit.rollouts().ifPresent(sync -> sync.fellBack(path, last.firstCommit()));
         } else {
+            // The report cannot count: its input is gone, or it is for an older call, which may have overwritten a
+            // newer state.
             if (isOpen) {
                 records.put(calls.withoutLostCall(row));
                 records.agents().noteUnrecordedCalls(path, number);
@@ -195,7 +198,7 @@ public final class AgentEdit {
                         now)));
     }
 
-    /** Notes that the agent of a target no longer has its state. An open call brings it anyway. */
+    /** Notes that the agent of a target no longer has its state. A running call brings it anyway. */
     public void lost(String path) {
         if (!records.state(path).isRunning()) {
             markStateUnknown(path);
@@ -211,6 +214,7 @@ public final class AgentEdit {
         if (row == null && records.result(path) == null) {
             return;
         }
+        // An applied target gets its state back at once, and a running call is repeated. Others wait as they do now.
         if (row == null ? records.clock(now).isWindowOpen() : row.isRunning()) {
             edit.restore(path);
         } else {

@@ -38,19 +38,26 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The input of one call: a target at one commit. It collects what the call reads. Thread-safe. */
+/**
+ * The input of one call: a target at one commit, with its wanted, its applied and its last tried state. It also collects what the driver
+ * reads. Thread-safe.
+ *
+ * <p>Two schemas meet here. The records and their digests use the <em>stored</em> schema of the commit. The driver gets messages and paths in
+ * the schema of this <em>program</em>, the JVM that it was compiled into, which may be older or newer. Methods with "program" in their names
+ * translate.
+ */
 public final class Assignment {
 
     /** The size of the largest target, so that its record fits into one node. */
     static final int BYTES_MAX = 24 << 20;
 
     /**
-     * The place of a call among the others.
+     * The number of a call, and what is known before it.
      *
      * @param number the number for fencing; 0 for an observation
      * @param count the number of calls for the present state, with this one; 0 for an observation
      * @param isCertain whether the device is known to have the applied state
-     * @param isNative whether a program gets the nodes in the native form
+     * @param isNative whether the nodes are to be given in the native form, as {@code --native} asks
      */
     public record Attempt(long number, int count, boolean isCertain, boolean isNative) {}
 
@@ -117,7 +124,7 @@ public final class Assignment {
                 : programPath(row.move().from()).toString();
     }
 
-    /** Returns whether no earlier call for the same state can have reached the device. */
+    /** Returns whether the driver may report the device as absent. After a call that may have reached it, silence is a failure instead. */
     public boolean mayBeAbsent() {
         return attempt.count() == 1 || row.trouble().isAbsence();
     }
@@ -208,7 +215,7 @@ public final class Assignment {
         return isForAgent ? LackedFields.NONE : state.unknownToProgram();
     }
 
-    /** A server only passes the input on to an agent, so it needs no classes for it. An older one takes the stored types. */
+    /** Returns the tree with the types of this program. A server that lacks some of the fields uses the stored types, so that its agents get all. */
     private Tree programTree() {
         return isForAgent && !state.unknownToProgram().isEmpty()
                 ? state.tree()
@@ -235,7 +242,7 @@ public final class Assignment {
                 != null;
     }
 
-    /** Returns the layers of the nodes at a path and below it, each with whether one of them inherits a secret from it. */
+    /** Returns the nodes from which those at a path and below it inherit, each with whether a secret is inherited from it. */
     public Map<String, Boolean> layersWithin(String place) {
         ConfigPath stored = PathTranslation.translate(
                 ConfigPath.parse(place),
@@ -243,7 +250,8 @@ public final class Assignment {
                 state.tree().context().rootType());
         Map<String, Boolean> layers = new LinkedHashMap<>();
         Stream.ofNullable(stored).flatMap(state::heirsWithin).forEach(heir -> {
-            heir.layersOutside(NodeSet.NONE).forEach(layer -> layers.putIfAbsent(layer.toString(), false));
+            heir.layersOutside(NodeSet.NONE) // all of them
+                    .forEach(layer -> layers.putIfAbsent(layer.toString(), false));
             InheritedSecrets.layersOf(
                             context.repository().secrets().of(state.commit().schema()), heir)
                     .values()
@@ -252,7 +260,7 @@ public final class Assignment {
         return layers;
     }
 
-    /** LedgerRecords a read. The call must not succeed if this throws. */
+    /** Records a read. The call must not succeed if this throws. */
     public void record(Read given) {
         Read read = given.canonical(
                 programTree().context().rootType(), state.tree().context().rootType());
@@ -266,8 +274,8 @@ public final class Assignment {
     }
 
     /**
-     * Refuses a read whose types have a field that the tree has dropped, or has under another number: the driver would send its default to
-     * the device. A drop counts only on a branch with a named migration, since programs of release 0.4 may rely on these calls.
+     * Refuses a read if this program has a field there that the stored schema has dropped, or has under another number. The driver would read
+     * it as unset, and send that to the device.
      */
     private void refuseMisread(Supplier<Read> read) {
         if (!isForAgent) {
@@ -278,7 +286,7 @@ public final class Assignment {
         }
     }
 
-    private void refuse(Supplier<Read> read, LackedFields misread, String reason, String release) {
+    private void refuse(Supplier<Read> read, LackedFields misread, String reason, String remedy) {
         Set<String> fields = misread.isEmpty()
                 ? Set.of()
                 : misread.reachableFrom(
@@ -287,7 +295,7 @@ public final class Assignment {
             isOutdated = true;
             throw new SchemaMismatchException(
                     "the program that runs this reconciler has " + String.join(", ", fields) + ", which " + reason
-                            + ", and its driver would read it as unset; replace that instance by a release " + release);
+                            + ", and its driver would read it as unset; replace that instance by a release " + remedy);
         }
     }
 

@@ -64,12 +64,13 @@ final class HeadComparison {
     private final TargetPattern pattern;
     private final MoveHistory moves;
 
+    /** False if the head does not descend from the cursor, as after a reset of the branch, or before the first comparison. */
     private final boolean continues;
 
-    /** The targets that were removed between the two calls of a move, unless they have moved on. */
+    /** The destinations of unfinished moves that the head no longer has. They count as deleted, unless the history shows a further move. */
     private final Map<String, String> lostArrivals = new TreeMap<>();
 
-    /** The targets whose nodes are back before their removals have succeeded, or are new on a branch that was reset. */
+    /** The targets that count as added by the head: their nodes are back before their removals have succeeded, or are new after a reset. */
     private final List<String> appeared = new ArrayList<>();
 
     HeadComparison(
@@ -136,10 +137,14 @@ final class HeadComparison {
         if (next.equals(cursor) && !isRepaired) {
             return;
         }
+
+        // 1. After a reset of the branch, the recorded sequences are those of other commits.
         if (!continues) {
             records.forgetSequences();
             rollouts.ifPresent(sync -> sync.planner().forgetCommits());
         }
+
+        // 2. Compare the targets that may differ.
         boolean keepsSchema = next.schema().equals(cursor.schema());
         Set<String> affected = keepsSchema && !isRepaired ? affected(known) : null;
         if (affected == null) {
@@ -148,10 +153,14 @@ final class HeadComparison {
             compareSome(List.copyOf(affected));
         }
         appeared.forEach(this::countAsAdded);
-        // The agent of a new path must not wait for that of the old one, which may be gone.
+
+        // 3. Pair removals and additions into moves. Agents have none: the one of a new path must not wait for that of
+        //    the old path, which may be gone.
         if (!records.hasAgents() && (affected == null || !affected.isEmpty())) {
             followMoves();
         }
+
+        // 4. Note the rollbacks among the new commits, and translate the roll-outs to a new schema.
         if (continues && !records.targets().isEmpty()) {
             timeline.rollbackStepsAfter(cursor.sequence()).forEach(this::noteRollback);
         }

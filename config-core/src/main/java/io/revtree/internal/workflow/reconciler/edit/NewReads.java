@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The search for calls that were made before the options named a read. Their devices lack its values, and no later change of it would make
- * them due.
+ * The test for calls that were made before a {@code --read} or {@code --refs} was added. Their devices lack the values of that read, and since
+ * the read is not recorded, no later edit of these values would make them due.
  */
 final class NewReads {
 
@@ -41,6 +41,7 @@ final class NewReads {
         return !isCoveredBy(paths, hadReferences);
     }
 
+    /** Returns whether a running call lacks a read. Only the reads of an agent's call are known before it ends. */
     boolean runsWithoutRead(TargetState row) {
         if (!(row.call() instanceof CallState.Running open)) {
             return false;

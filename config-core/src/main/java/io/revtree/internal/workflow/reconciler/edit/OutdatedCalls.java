@@ -78,7 +78,7 @@ final class OutdatedCalls {
             targets.rollouts().ifPresent(sync -> sync.forgetPassed(path));
         }
         if (!outdated.isEmpty()) {
-            targets.rollouts().ifPresent(sync -> sync.searchAll(true));
+            targets.rollouts().ifPresent(sync -> sync.searchAll(/* predictsReadsAgain= */ true));
             targets.propagate();
         }
     }

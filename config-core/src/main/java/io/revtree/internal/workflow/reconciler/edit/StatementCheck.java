@@ -15,8 +15,14 @@ import io.revtree.internal.workflow.records.RecordIds;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The comparison of an {@link AgentStatement} with the records of its target, which shows whether the host has had other calls than the
- * ledger knows: the host or the tree may have been restored from a backup. docs/design/ledger.md has the cases. It only reads. */
+/**
+ * The comparison of an agent's {@link AgentStatement}, which names the last call that it has received, with the records of its target. It only
+ * reads.
+ *
+ * <p>Suppose the ledger's last call for a host has the number 7. An agent that names call 7 agrees. One that names call 5 has missed a call, as
+ * after its host was restored from a backup, so its target has drifted. One that names call 9 knows more than the ledger, as after the tree was
+ * restored, so its target is disputed. The check also notices a changed file or command, and two agents for one target.
+ */
 public final class StatementCheck {
     private static final int COMMIT_BYTES = 8;
 
@@ -42,7 +48,7 @@ public final class StatementCheck {
 
     /** Returns null if the records need no edit for a statement. */
     public @Nullable Finding of(String path, AgentStatement statement, boolean hasSecondAgent) {
-        return news(path, statement, hasSecondAgent) == null
+        return newVerdict(path, statement, hasSecondAgent) == null
                 ? null
                 : new Finding(path, statement, hasSecondAgent, lastCall(path));
     }
@@ -52,12 +58,13 @@ public final class StatementCheck {
         return last == null ? 0 : last.agentCall().number();
     }
 
-    /** Returns the verdict if it changes the state of a target; otherwise null. An open call may be on its way to the agent. */
+    /** Returns the verdict on a statement if the records lack it; otherwise null. */
     @Nullable
-    AgentVerdict news(String path, AgentStatement statement, boolean hasSecondAgent) {
+    AgentVerdict newVerdict(String path, AgentStatement statement, boolean hasSecondAgent) {
         TargetState row = records.state(path);
         CallResult last = records.result(path);
-        if (!isDisputable(path) || (row.isApplied() && last == null)) {
+        boolean isTarget = last != null || !row.isApplied();
+        if (!isTarget || !heedsStatements(path)) {
             return null;
         }
         AgentVerdict verdict = ofCall(path, statement, last);
@@ -67,35 +74,45 @@ public final class StatementCheck {
         verdict = hasSecondAgent
                 ? AgentVerdict.TWO_AGENTS
                 : Objects.requireNonNullElse(ofEffects(path, statement), verdict);
-        if (!row.isDrifted()) {
-            return verdict == AgentVerdict.AGREES || row.device().isUncertain() || last == null ? null : verdict;
+        if (row.isDrifted()) {
+            return replacesDrift(AgentVerdict.storedFor(row), verdict, statement) ? verdict : null;
         }
-        // A drift is replaced only by a graver verdict, or two agents would undo each other's verdicts with each
-        // request.
-        AgentVerdict shown = AgentVerdict.storedFor(row);
-        boolean isMended = shown.canEndWithoutCall()
-                && verdict == AgentVerdict.AGREES
-                && statement.number() != 0
-                && statement.path().isEmpty();
-        return isMended || verdict.compareTo(shown) > 0 ? verdict : null;
+        // Drift is no news for a target that needs a call in any case.
+        boolean needsCall = row.device().isUncertain() || last == null;
+        return verdict == AgentVerdict.AGREES || needsCall ? null : verdict;
     }
 
-    /** Returns false for a target that is running or disputed, or whose next call an operator has asked for. */
-    boolean isDisputable(String path) {
+    /**
+     * A stored drift is replaced only by a graver verdict, or two agents would undo each other's verdicts with each request. The exception is an
+     * agent whose file or command has been put right. Only the agent of a single target can show that, by naming its call.
+     */
+    private static boolean replacesDrift(AgentVerdict stored, AgentVerdict verdict, AgentStatement statement) {
+        boolean isPutRight = stored.canEndWithoutCall()
+                && verdict == AgentVerdict.AGREES
+                && statement.namesCall()
+                && !statement.servesPattern();
+        return isPutRight || verdict.compareTo(stored) > 0;
+    }
+
+    /**
+     * Returns whether statements count for a target. They do not while a call is running, which may still be on its way to the agent; nor while
+     * the target is disputed already; nor from an operator's retry until an agent has reported a later call.
+     */
+    boolean heedsStatements(String path) {
         TargetState row = records.pending(path);
         if (row == null) {
             return true;
         }
-        long retried = records.agents().callFacts(path).retriedAfter();
+        long retriedAfter = records.agents().callFacts(path).retriedAfter();
         CallResult last = records.result(path);
-        // A server of release 0.4 takes reports without clearing the number.
-        boolean isRetried = retried != 0
-                && (last == null
-                        || last.agentCall().number() <= retried
-                        || last.agentCall().ending() == CallEnding.UNREPORTED);
-        return !row.isRunning() && !row.isDisputed() && !isRetried;
+        // A report normally clears retriedAfter, but one that a server of release 0.4 has taken does not.
+        boolean hasLaterReport = last != null
+                && last.agentCall().number() > retriedAfter
+                && last.agentCall().ending() != CallEnding.UNREPORTED;
+        return !row.isRunning() && !row.isDisputed() && (retriedAfter == 0 || hasLaterReport);
     }
 
+    /** Returns a verdict if the agent does more or less with a call than that of the last call did: write a file, run a program. */
     private @Nullable AgentVerdict ofEffects(String path, AgentStatement statement) {
         AgentTable.CallFacts known = records.agents().callFacts(path);
         AgentVerdict loss = lostEffect(known, statement);
@@ -104,7 +121,7 @@ public final class StatementCheck {
                 : loss;
     }
 
-    /** Returns the verdict on an agent that does less with a call than that of the last one; otherwise null. */
+    /** Returns that verdict only if it does less. */
     static @Nullable AgentVerdict lostEffect(AgentTable.CallFacts known, AgentStatement statement) {
         int lost = statement.effects() == 0 ? 0 : (known.effects() & ~statement.effects());
         if (lost == 0) {
@@ -113,36 +130,46 @@ public final class StatementCheck {
         return lost == AgentStatement.WRITES_FILE ? AgentVerdict.NO_FILE : AgentVerdict.NO_PROGRAM;
     }
 
+    /** Compares the call that an agent names with the last recorded one. */
     private AgentVerdict ofCall(String path, AgentStatement statement, @Nullable CallResult last) {
-        long number = statement.number();
         AgentTable.CallFacts facts = records.agents().callFacts(path);
-        if (number == 0) {
+        if (!statement.namesCall()) {
+            // An agent may forget its call when it restarts. That shows a new host only if its memory or its file
+            // should have lasted.
             return statement.hasChangedFile() || (statement.isLasting() && facts.isLasting())
                     ? AgentVerdict.MISSED_CALL
                     : AgentVerdict.AGREES;
+        } else if (last == null) {
+            return mayHaveMade(statement.number(), facts) ? AgentVerdict.AGREES : AgentVerdict.UNKNOWN_CALL;
         }
-        if (last == null) {
-            // Release 0.4 adds a target without these facts.
-            long highest = facts.unrecordedUpTo() == 0 ? records.counter().lastCall() : facts.unrecordedUpTo();
-            StoredSettings.ForAgents agents = records.settings().requireAgents();
-            long lowest = agents.hasPredecessor() ? 0 : agents.since();
-            return number > lowest && number <= highest ? AgentVerdict.AGREES : AgentVerdict.UNKNOWN_CALL;
-        }
-        if (number > last.agentCall().number()) {
-            return number <= facts.unrecordedUpTo() ? AgentVerdict.AGREES : AgentVerdict.UNKNOWN_CALL;
-        }
-        if (number == last.agentCall().number()) {
-            if (!shortened(statement.commit()).startsWith(last.agentCall().commit())) {
+        CallResult.AgentCall recorded = last.agentCall();
+        if (statement.number() > recorded.number()) {
+            // The ledger may have made that call, and dropped it without a result.
+            return statement.number() <= facts.unrecordedUpTo() ? AgentVerdict.AGREES : AgentVerdict.UNKNOWN_CALL;
+        } else if (statement.number() == recorded.number()) {
+            // A restored tree gives the same numbers out again, for other commits.
+            if (!shortened(statement.commit()).startsWith(recorded.commit())) {
                 return AgentVerdict.UNKNOWN_CALL;
             }
             return statement.hasChangedFile() ? AgentVerdict.CHANGED_FILE : AgentVerdict.AGREES;
         }
-        // The later call may never have arrived, or have gone to another agent of the pattern.
-        if (last.agentCall().ending() == CallEnding.UNREPORTED
-                || !statement.path().isEmpty()) {
+        // The agent names an older call. The newer one may never have arrived, or have gone to another agent of the
+        // pattern.
+        if (recorded.ending() == CallEnding.UNREPORTED || statement.servesPattern()) {
             return AgentVerdict.AGREES;
         }
         return hasCommit(statement.commit()) ? AgentVerdict.MISSED_CALL : AgentVerdict.UNKNOWN_CALL;
+    }
+
+    /** Returns whether this ledger may have made a call for a path without a result, as before the path's node was removed and added again. */
+    private boolean mayHaveMade(long number, AgentTable.CallFacts facts) {
+        // The numbers of calls begin at the time of the registration. Lower ones can only be those of a forgotten
+        // reconciler with this name.
+        StoredSettings.ForAgents agents = records.settings().requireAgents();
+        long lowest = agents.hasPredecessor() ? 0 : agents.since();
+        // Release 0.4 has stored no upper bound for each target.
+        long highest = facts.unrecordedUpTo() == 0 ? records.counter().lastCall() : facts.unrecordedUpTo();
+        return number > lowest && number <= highest;
     }
 
     private boolean hasCommit(String commit) {

@@ -12,8 +12,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The recording of the findings of a {@link StatementCheck}. A target whose agent has had a call that the ledger does not know is
- * <em>disputed</em>: the tree may be the outdated side, so it gets no call until an operator retries it. Each step may be repeated. Not thread-safe. */
+/**
+ * The recording of the findings of a {@link StatementCheck}. A target whose agent has had a call that the ledger does not know is
+ * <em>disputed</em>: the tree may be the outdated side, so it gets no call until an operator retries it. Each step may be repeated. Not
+ * thread-safe.
+ */
 public final class StatementEdit {
     private static final String ALARM =
             "targets are held, since their agents have had calls that this tree does not know, as after a restore or with a wrong store;"
@@ -40,14 +43,15 @@ public final class StatementEdit {
      */
     public void record(Finding finding, Supplier<Stream<String>> served) {
         String path = finding.path();
-        AgentVerdict verdict = check.news(path, finding.statement(), finding.hasSecondAgent());
+        AgentVerdict verdict = check.newVerdict(path, finding.statement(), finding.hasSecondAgent());
         if (verdict == null || check.lastCall(path) != finding.lastCall()) {
             return;
         }
         TargetState row = edit.state(path);
         if (verdict == AgentVerdict.UNKNOWN_CALL) {
+            // Exactly one disputed target so far means that another agent has had an unknown call too.
             hasSecondDispute |= records.targets().counts().disputed() == 1;
-            served.get().filter(check::isDisputable).forEach(this::dispute);
+            served.get().filter(check::heedsStatements).forEach(this::dispute);
         } else if (row.isApplied() || row.isDrifted()) {
             records.put(
                     row.after(new TargetEvent.Observed(verdict == AgentVerdict.AGREES ? null : verdict.storedText())));
@@ -67,8 +71,8 @@ public final class StatementEdit {
     }
 
     /**
-     * Returns whether these steps show that the tree lacks commits: a second agent has had an unknown call. A single one may only use the wrong store, and
-     * must not stop other reconcilers.
+     * Returns whether these steps show that the tree lacks commits: a second agent has had an unknown call. A single one may only use the
+     * wrong store, and must not stop other reconcilers.
      */
     public boolean showsLostCommits() {
         return hasSecondDispute;
@@ -76,7 +80,7 @@ public final class StatementEdit {
 
     /** Returns whether the records have all that follows from a statement, so that its agent may get a call. */
     public boolean isRecorded(String path, AgentStatement statement) {
-        return check.news(path, statement, false) == null;
+        return check.newVerdict(path, statement, false) == null;
     }
 
     /** Lets a target have its next call whatever its agent has stated, or will state on its return. */

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The record of the fields that a driver could not see, because its program has an older schema than the tree. Such a call counts, or a
- * step back to the older release would stop all delivery. It is {@linkplain OutdatedCalls repeated} when an instance that knows one of these fields holds the lease.
+ * The record of the fields that a driver could not see, because its program has an older schema than the tree. Such a call counts, or a step
+ * back to the older release would stop all delivery. It is {@linkplain OutdatedCalls repeated} when an instance that knows one of these
+ * fields holds the lease.
  */
 final class UnseenFields {
 
@@ -50,6 +51,7 @@ final class UnseenFields {
                 .reads()
                 .forEach(read -> unseen.addAll(unknown.reachableFrom(read.read().fieldsIn(root))));
 
+        // Warn of a field when it is first missed, and whenever its value changes.
         Set<String> news = new TreeSet<>(unseen);
         records.callFormat().unseenFields().forEach(news::remove);
         if (last.hasApplied() && !unseen.isEmpty()) {

@@ -69,7 +69,7 @@ public record Read(String text) {
         return of(ConfigPath.parse("/" + String.join("/", literal)), FIND + parsed);
     }
 
-    /** Returns the listing of the nodes that a target refers to. It changes only with the target itself, or with the schema. */
+    /** Returns the read that lists the nodes which a target refers to. It changes only with the target itself, or with the schema. */
     public static Read references(String target) {
         return of(ConfigPath.parse(target), REFERENCES);
     }
@@ -104,7 +104,7 @@ public record Read(String text) {
     }
 
     /**
-     * Returns a read of a program as it is recorded: with the names of the stored schema, and widened to a node above if it is too
+     * Returns this read of a driver as it is recorded: with the names of the stored schema, and widened to a node above if it is too
      * long for a key. A path that the stored schema lacks stays as it is, since a later schema may have it.
      */
     public Read canonical(NodeType program, NodeType stored) {
@@ -128,7 +128,8 @@ public record Read(String text) {
     public ByteString digest(Tree tree) {
         ConfigPath path = path();
         String kind = kind();
-        // After a renaming, changes would not be found under the recorded path, so that must count as a change.
+        // If a field of the path was renamed, no diff would find later edits under the recorded path. The target must
+        // become due now, so that its call records the new path.
         try {
             if (!tree.spelled(path).equals(path)) {
                 return NOT_IN_SCHEMA;

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The digests of everything that one call gets. A target needs no call while the head has the input of its last successful one.
  *
- * @param digest that of the target's node; empty for a removed target
+ * @param digest the digest of the target's node; empty for a removed target
  * @param reads the other nodes that the driver has read
  */
 public record TargetInput(ByteString digest, List<ReadResult> reads) {

@@ -51,8 +51,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The handle on one reconciler in the store: its side branch, which has its {@link LedgerRecords}, and its lease. All its transactions go
- * through {@link #edit}. Thread-safe. */
+/**
+ * The handle on one reconciler in the store: its side branch, which has its {@link LedgerRecords}, and its lease. All its transactions go
+ * through {@link #edit}. Thread-safe.
+ */
 public final class Ledger {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.reconciler.Reconciler.safeguards");

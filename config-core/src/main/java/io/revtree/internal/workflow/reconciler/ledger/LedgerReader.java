@@ -17,7 +17,10 @@ import java.time.Instant;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The reader of one reconciler's records for operators. It keeps its last report, since a page asks again and again. Thread-safe. */
+/**
+ * The source of the {@link LedgerReport} of one reconciler. It compares the stored records with the head in memory, so a status is current
+ * even while no instance runs, and nothing is written. It keeps its last report, since a page asks again and again. Thread-safe.
+ */
 final class LedgerReader {
 
     /** The holder of the lease, if it is alive, and when one last changed the lease. */
@@ -121,7 +124,7 @@ final class LedgerReader {
                     && last.isCopy == isCopy) {
                 return last.report;
             }
-            if (isCopy) {
+            if (isCopy) { // records without a lease; the next instance will store this mark
                 CopiedLedger.mark(records, repository.now());
             }
             CommitState state = of.compare(records, head).targets().head();

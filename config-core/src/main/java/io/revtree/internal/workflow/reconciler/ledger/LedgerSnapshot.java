@@ -153,8 +153,8 @@ public final class LedgerSnapshot {
     }
 
     /**
-     * Passes on the targets that differ from an earlier snapshot, or all for null. The entry is null for a target that needs no call, is held, or waits
-     * for the removal of its old path.
+     * Passes on the targets that differ from an earlier snapshot, or all for null. The entry is null for a target that needs no call, is
+     * held, or waits for the removal of its old path.
      *
      * @throws io.revtree.CorruptObjectException if the earlier state has been collected
      */

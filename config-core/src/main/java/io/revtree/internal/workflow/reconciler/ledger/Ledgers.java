@@ -61,7 +61,7 @@ public final class Ledgers {
         return new VisibleReconcilers(repository, branches, this, nodes);
     }
 
-    /** Lets moves be traced through merges with a deadline. Call it before any other method. */
+    /** Sets the source of {@link MoveHistory.Merges}. The deadlines supply it, and are created after this registry, since they need it too. */
     public void traceThrough(MoveHistory.Merges source) {
         merges = source;
     }
@@ -131,6 +131,7 @@ public final class Ledgers {
                 return false;
             }
             TreeContext types = repository.storedContext(head.commit().schema());
+            // The new commit does not exist yet, so its state borrows the head's commit for the schema.
             CommitStep change = new CommitStep(
                     new CommitState(repository, head.commit(), branch.treeOf(head, types), head.birth()),
                     new CommitState(
@@ -160,8 +161,10 @@ public final class Ledgers {
     /** Deletes the records of a reconciler, unless it is running. */
     void forget(String name) {
         LedgerReader reader = reader(name);
-        // The servers stop by themselves. Their lease stays, or its renewals would seem to have gone back.
+        // A reconciler for agents may be forgotten while servers run it: they notice that, and stop. Its lease stays,
+        // since a server that found its lease gone would conclude that the store has lost writes.
         LeaseRef.Sighting seen = reader.hasAgents() ? null : reader.lease().read();
+        // This trusts no clock: it watches the lease until that is renewed or expires.
         String instance = seen == null ? null : reader.lease().provenHolder(seen);
         if (instance != null) {
             throw new ReconcilerException(
@@ -176,16 +179,18 @@ public final class Ledgers {
         readers.remove(name);
     }
 
-    /** Returns the last alarms of a reconciler, the oldest first. Release 0.3 records none for its brakes, so this call does. */
+    /** Returns the last alarms of a reconciler, the oldest first. */
     public List<Alarm> alarms(String name) {
         SideBranch<LedgerRecords> side = reader(name).side();
-        if (side.read(stored -> stored != null && lacksAlarm(stored))) {
+        // Release 0.3 pauses without an alarm. Every commit raises the missing alarms, so one without edits is enough.
+        if (side.read(stored -> stored != null && raiseInMemory(stored))) {
             LedgerRecords unused = side.commitIfExists(same -> same);
         }
         return side.read(stored -> stored == null ? List.of() : stored.alarms().all());
     }
 
-    private boolean lacksAlarm(LedgerRecords records) {
+    /** Raises the missing alarms without storing them, and returns whether that has changed the records. */
+    private boolean raiseInMemory(LedgerRecords records) {
         Alarms.raise(records, repository::now);
         return records.isEdited();
     }
@@ -218,8 +223,8 @@ public final class Ledgers {
     }
 
     /**
-     * Returns a ledger for an edit. LedgerRecords without a lease come from a copy of the tree, and are first marked as such, since that mark
-     * would undo the edit if it came later.
+     * Returns a ledger for an operator's edit. Records without a lease come from a copy of the tree. Registering them pauses the reconciler
+     * and makes all targets due, which must happen before the edit: a later registration would undo a {@code resume}.
      */
     Ledger toEdit(String name) {
         LedgerReader reader = reader(name);
@@ -230,29 +235,10 @@ public final class Ledgers {
         return ledger;
     }
 
-    /** Does the same for an edit that compares with the head. It refuses to take the waves away from a running instance of release 0.4. */
+    /** Does the same for an edit that compares the records with the head. */
     Ledger toCompare(String name) {
-        LeaseRef lease = reader(name).lease();
-        LedgerRecords earlier = wavesOfRelease04(name);
-        LeaseRef.Sighting seen = earlier == null ? null : lease.read();
-        // A holder of this release takes the waves over in the transaction that records its number.
-        if (earlier != null
-                && seen != null
-                && seen.number() == earlier.counter().lease()
-                && lease.livingHolder(seen) != null) {
-            throw new ReconcilerException(
-                    FaultKind.CONFLICT,
-                    "release 0.4 still runs the waves of the reconciler " + name
-                            + ", and this request would stop it; make the request with release 0.4, or upgrade the instances first");
-        }
+        Release04Guard.refuseIfRunning(name, reader(name));
         return toEdit(name);
-    }
-
-    /** Returns the records if their waves are still those of release 0.4; otherwise null. */
-    @Nullable
-    LedgerRecords wavesOfRelease04(String name) {
-        LedgerRecords stored = reader(name).side().read();
-        return stored != null && stored.release04().exist() ? stored : null;
     }
 
     ReconcilerException unknown(String name) {

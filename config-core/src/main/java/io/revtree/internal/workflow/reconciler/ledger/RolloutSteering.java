@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** One request of an admin to the roll-outs of a reconciler. Its transaction may run again on a state that has its edit already. */
+/**
+ * One request of an admin to the roll-outs of a reconciler: {@code next}, {@code stop} or {@code now}. If the store's answer is lost, the
+ * transaction runs again on a state that has its edit already, and must not be refused then. For one use by one thread.
+ */
 final class RolloutSteering {
 
     private static final int COMMITS_LISTED_MAX = 20;
@@ -43,6 +46,7 @@ final class RolloutSteering {
         this.ledger = ledger;
     }
 
+    /** Counts a wave as passed. The caller names it, so that a repeated request does not pass the next one too. */
     void pass(long number, int wave) {
         LedgerSnapshot unused = edit((edit, planner) -> {
             boolean isPresent = open(edit).stream().anyMatch(each -> each.number() == number && each.wave() == wave);
@@ -74,6 +78,7 @@ final class RolloutSteering {
         });
     }
 
+    /** Lets the targets at or below a path have their present state without a wave. */
     FreedTargets free(String path) {
         if (path.isBlank()) { // as from an unset variable of a script
             throw new InvalidPathException(path, "the path is empty; write / to free all targets");
@@ -116,6 +121,7 @@ final class RolloutSteering {
         }
     }
 
+    /** Returns the answer, with the newest commits that the freed targets now get without a wave. */
     private FreedTargets withCommits(Map<String, Long> dueSince, LedgerSnapshot snapshot) {
         Timeline timeline = new Timeline(ledger.repository(), snapshot.head());
         long oldest = dueSince.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);

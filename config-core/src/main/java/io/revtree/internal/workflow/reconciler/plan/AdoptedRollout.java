@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A roll-out that release 0.4 has left open. It begins anew with a first wave, but keeps its number and its halts.
  *
  * @param lastCommit the sequence of the newest commit that belongs to it
- * @param failed the targets that have halted it, whose failures the state has already; none without such a halt
+ * @param failed null unless failures have halted it
  * @param stopReason null unless an admin has stopped it
  */
 public record AdoptedRollout(
@@ -16,11 +16,11 @@ public record AdoptedRollout(
         RolloutRecord.Start start,
         long lastCommit,
         List<String> targets,
-        List<String> failed,
-        Halt.Cause cause,
-        String reason,
-        String error,
+        @Nullable Failed failed,
         @Nullable String stopReason) {
+
+    /** A halt, with the targets that have caused it. The state has their failures already. */
+    public record Failed(List<String> targets, Halt.Cause cause, String reason, String error) {}
 
     /**
      * Adds roll-outs to a state that has the pending changes of their targets, and no roll-out yet.
@@ -38,11 +38,13 @@ public record AdoptedRollout(
         Halts halts = new Halts(state, rules, grouping, lastCommit);
         state.numberRolloutsAfter(Math.max(state.counters().lastRollout(), number - 1));
         grouping.begin(changes(state).filter(change -> change.commit() <= lastCommit));
-        List<RolloutTarget> halting = grouping.tallyFailures(failed).stream()
-                .filter(target -> !target.failedWith().isEmpty())
-                .toList();
-        if (!halting.isEmpty()) {
-            halts.begin(halting, cause, reason, error);
+        if (failed != null) {
+            List<RolloutTarget> halting = grouping.tallyFailures(failed.targets).stream()
+                    .filter(target -> !target.failedWith().isEmpty())
+                    .toList();
+            if (!halting.isEmpty()) {
+                halts.begin(halting, failed.cause, failed.reason, failed.error);
+            }
         }
         if (stopReason != null) {
             changes(state)

@@ -27,7 +27,7 @@ public record Change(
     /** The part of the input that differs. */
     public enum Kind {
         FIELD,
-        /** All edits of one place within lists, maps or children, with their keys. The same value at another port is another change. */
+        /** All edits of one place within lists, maps or children. The keys count as a part of the value, so another port is another change. */
         ELEMENTS,
         READ,
         ADDITION,
@@ -62,7 +62,10 @@ public record Change(
         return new Change(id, kind, place, subject, commit, author, number, isRestored);
     }
 
-    /** Returns the same value without its commit, author and roll-out. */
+    /**
+     * Returns the same value without its commit, author and roll-out. A failure keeps a reverted change like that, so that it holds no other
+     * change, but is recognised if it is committed again.
+     */
     Change detached() {
         return madeBy(NO_COMMIT, 0, false).inRollout(0);
     }
@@ -75,7 +78,7 @@ public record Change(
         return kind != Kind.FIELD && kind != Kind.ELEMENTS && kind != Kind.READ;
     }
 
-    /** Returns whether the change counts among those of its commit and its author. */
+    /** Returns whether the change is in the {@linkplain ChangeGroup groups} of its commit and its author. */
     boolean countsForCommit() {
         return kind != Kind.DEPARTURE && kind != Kind.REPETITION;
     }

@@ -9,8 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A set of related changes to which the wave sizes apply together. A target enters a wave only if each of its groups has room there.
  *
- * <p>Suppose one commit gives 100 switches 100 different passwords. No two changes have the same value, but all are in the group of that
- * commit, so with the sizes {@code 1,10%,100%} the first wave still has one switch.
+ * <p>A change is in five groups, with the other changes of:
+ *
+ * <ul>
+ *   <li>its value in its place;
+ *   <li>its commit;
+ *   <li>its commit in its place;
+ *   <li>its roll-out in its place. All changes that still wait for a roll-out have the number 0, so those in one place are a group too;
+ *   <li>its author's share of that roll-out in that place.
+ * </ul>
+ *
+ * <p>Suppose one commit gives 100 switches 100 different passwords. No two changes have the same value, but all are in the groups of that commit,
+ * so with the sizes {@code 1,10%,100%} the first wave still has one switch.
  *
  * @param id the hash of the facts that the changes share, as it is stored
  */
@@ -49,8 +59,8 @@ public record ChangeGroup(long id) {
         return ofAuthorInRollout(change.inRollout(0));
     }
 
-    /** Returns the groups through which a target that has failed, or is in a lower ring, holds other targets. */
-    static Set<ChangeGroup> holding(Collection<Change> changes) {
+    /** Returns the three groups within one place through which a blocker, or a target in a lower ring, holds other targets. */
+    static Set<ChangeGroup> holdingOf(Collection<Change> changes) {
         Set<ChangeGroup> groups = new HashSet<>();
         changes.forEach(change -> groups.add(ofValue(change)));
         for (Change change : changes) {
@@ -64,9 +74,9 @@ public record ChangeGroup(long id) {
         return groups;
     }
 
-    /** Returns the groups in which a target with these changes needs room. */
-    static Set<ChangeGroup> sized(Collection<Change> changes) {
-        Set<ChangeGroup> groups = holding(changes);
+    /** Returns all five groups of each change, in which its target needs room. */
+    static Set<ChangeGroup> allOf(Collection<Change> changes) {
+        Set<ChangeGroup> groups = holdingOf(changes);
         for (Change change : changes) {
             if (change.countsForCommit()) {
                 groups.add(ofCommit(change));

@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A hold on some changes, and on all other changes in their places. It does not end when its failed targets recover by other means, so that
- * the rescue of a canary releases no bad value. Immutable.
+ * A hold on some changes, and on all other changes in their places. Immutable.
+ *
+ * <p>It ends when one of its values is no longer pending anywhere, when a target that had timed out returns, or at an operator's request. It
+ * does not end if a commit mends only the failed canary, since the other targets would then get the bad value.
  *
  * @param wave the number of the last wave when it began
  * @param reason the words for operators, without values

@@ -52,7 +52,7 @@ final class Halts {
         judge(state.takeUnjudged());
         state.reviewIfNeeded(this::review);
         List<RolloutTarget> withWithdrawals = state.targets().stream()
-                .filter(target -> !target.withdrawn().isEmpty())
+                .filter(target -> !target.withdrawnBeforeVerdict().isEmpty())
                 .toList();
         Set<String> recoveringPlaces = withWithdrawals.isEmpty()
                 ? Set.of()
@@ -88,14 +88,14 @@ final class Halts {
                 count(all.stream().filter(RolloutTarget::isInWave).map(RolloutTarget::tried));
         state.passed().counts().forEach((group, count) -> successes.merge(group, count, Long::sum));
         Predicate<ChangeGroup> maySucceed = group -> successes.getOrDefault(group, 0L) > 0;
-        ToLongFunction<RolloutTarget> failedAlike = target -> ChangeGroup.sized(target.failedWith()).stream()
+        ToLongFunction<RolloutTarget> failedAlike = target -> ChangeGroup.allOf(target.failedWith()).stream()
                 .mapToLong(group -> failures.getOrDefault(group, 0L))
                 .max()
                 .orElse(0);
 
         Map<Set<String>, List<RolloutTarget>> halting = new LinkedHashMap<>();
         for (RolloutTarget target : ofLastWave) {
-            Set<ChangeGroup> groups = ChangeGroup.sized(target.failedWith());
+            Set<ChangeGroup> groups = ChangeGroup.allOf(target.failedWith());
             if (failedAlike.applyAsLong(target) > rules.tolerance()
                     || groups.stream().noneMatch(maySucceed)
                     || groups.stream()
@@ -124,7 +124,7 @@ final class Halts {
 
     private static Map<ChangeGroup, Long> count(Stream<List<Change>> ofTargets) {
         Map<ChangeGroup, Long> counts = new HashMap<>();
-        ofTargets.forEach(changes -> ChangeGroup.sized(changes).forEach(group -> counts.merge(group, 1L, Long::sum)));
+        ofTargets.forEach(changes -> ChangeGroup.allOf(changes).forEach(group -> counts.merge(group, 1L, Long::sum)));
         return counts;
     }
 
@@ -218,18 +218,20 @@ final class Halts {
         // 1. A stop lasts until no change is pending in its places, so that a further edit does not end it.
         state.endHalts(halt -> halt.isStop() && !hasPendingChange(halt.places()));
 
-        // 2. Any other halt ends, or holds less, when one of its values is withdrawn.
+        // 2. Any other halt ends when one of its values is withdrawn, unless the rest of a script must wait.
         for (Halt halt : state.halts()) {
             List<Change> withdrawn = halt.changes().values().stream()
                     .filter(change -> halt.cause() == Halt.Cause.UNRECOVERED || !isPending.test(change))
                     .toList();
-            if (!halt.isStop() && !withdrawn.isEmpty()) {
-                new RecoveryHolds(state, rules, head).narrow(halt, withdrawn);
+            if (!halt.isStop()
+                    && !withdrawn.isEmpty()
+                    && !new RecoveryHolds(state, rules, head).prolong(halt, withdrawn)) {
+                state.endHalts(each -> each.number() == halt.number());
             }
         }
 
         // 3. Targets lose the admissions and permits that a halt or a blocker now forbids. A soak ends if all its
-        // changes are withdrawn.
+        //    changes are withdrawn.
         Holds holds = new Holds(state, rules);
         for (RolloutTarget target : state.needingWave()) {
             WaveStage stage = target.stage();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A {@link Halt} holds it.
- *   <li>A {@linkplain RolloutTarget#isBlocker blocker} has failed with a change in one of its {@linkplain ChangeGroup#holding groups}.
+ *   <li>A {@linkplain RolloutTarget#isBlocker blocker} has failed with a change in one of its {@linkplain ChangeGroup#holdingOf groups}.
  *   <li>A <em>predecessor</em> in a lower {@link Ring} has yet to pass a change in one of these groups.
  * </ul>
  */
@@ -34,7 +34,7 @@ public final class Holds {
                 BinaryOperator.minBy(Comparator.comparing(RolloutTarget::ring).thenComparing(RolloutTarget::isAbsent));
         for (RolloutTarget target : state.needingWave()) {
             if (target.isBlocker()) {
-                ChangeGroup.holding(target.unresolved())
+                ChangeGroup.holdingOf(target.unresolved())
                         .forEach(group -> blockers.merge(group, target, (one, other) -> isStuck(one) ? one : other));
             }
             if (!target.ring().equals(Ring.UNSET)) {
@@ -44,21 +44,21 @@ public final class Holds {
     }
 
     /**
-     * Returns the groups in which higher rings wait for a target. They also wait for an absent one, since it may be half of a redundant pair,
-     * but only with its values and commits. Its roll-outs gather later changes of other teams too, and the values with which it was added are
-     * common to many hosts.
+     * Returns the groups in which higher rings wait for a target. They also wait for an absent one, since it may be half of a redundant pair.
+     * That may last for weeks, so two kinds of group are left out then: its roll-outs, which later commits of other teams may join; and the
+     * values with which it was added, which many other hosts get for reasons of their own.
      */
     private static Set<ChangeGroup> groupsThatWaitFor(RolloutTarget target, WaveRules rules) {
         if (target.isAbsent() ? rules.excusesAbsent() : target.isTolerated()) {
             return Set.of();
         }
-        Set<ChangeGroup> groups = ChangeGroup.holding(target.changes());
+        Set<ChangeGroup> groups = ChangeGroup.holdingOf(target.changes());
         if (target.isAbsent()) {
             target.changes().forEach(change -> groups.remove(ChangeGroup.ofRolloutInPlace(change)));
             initialValues(target).forEach(change -> groups.remove(ChangeGroup.ofValue(change)));
         }
         if (target.isTolerated()) {
-            groups.removeAll(ChangeGroup.holding(target.failedWith()));
+            groups.removeAll(ChangeGroup.holdingOf(target.failedWith()));
         }
         return groups;
     }
@@ -99,8 +99,8 @@ public final class Holds {
         if (blockers.isEmpty()) {
             return null;
         }
-        Set<ChangeGroup> own = ChangeGroup.holding(target.unresolved());
-        return ChangeGroup.holding(target.changes()).stream()
+        Set<ChangeGroup> own = ChangeGroup.holdingOf(target.unresolved());
+        return ChangeGroup.holdingOf(target.changes()).stream()
                 .filter(group -> !own.contains(group))
                 .flatMap(group -> Stream.ofNullable(blockers.get(group)))
                 .max(Comparator.comparing(this::isStuck))
@@ -136,7 +136,7 @@ public final class Holds {
         if (lowest.isEmpty() || target.isBlocker()) {
             return null;
         }
-        return ChangeGroup.holding(target.changes()).stream()
+        return ChangeGroup.holdingOf(target.changes()).stream()
                 .flatMap(group -> Stream.ofNullable(lowest.get(group)))
                 .filter(other -> other.ring().compareTo(target.ring()) < 0)
                 .max(Comparator.comparing(RolloutTarget::isAbsent))

@@ -100,7 +100,7 @@ public final class PassedTargets {
 
     /** Each new change begins in the roll-out 0, so a pass there must not count: it would spare later changes their canary. */
     private static Set<ChangeGroup> countedGroups(List<Change> changes, Set<ChangeGroup> pending) {
-        Set<ChangeGroup> groups = ChangeGroup.sized(changes);
+        Set<ChangeGroup> groups = ChangeGroup.allOf(changes);
         for (Change change : changes) {
             groups.remove(ChangeGroup.ofRolloutInPlace(change.inRollout(0)));
             groups.remove(ChangeGroup.ofAuthorInPlace(change));

@@ -72,19 +72,19 @@ final class RecoveryHolds {
         List<RolloutTarget> unrecovered = new ArrayList<>();
         Set<String> recoveringPlaces = new HashSet<>();
         for (RolloutTarget target : targets) {
-            if (!haveSimilarChanges(target.withdrawn())) {
+            if (!haveSimilarChanges(target.withdrawnBeforeVerdict())) {
                 state.apply(target.path(), RolloutEvent.OfWave.WITHDRAWAL_SETTLED);
             } else if (target.isAbsent() || target.isTolerated()) {
                 state.apply(target.path(), RolloutEvent.OfWave.UNRECOVERED);
                 unrecovered.add(target);
             } else if (target.isFree() && !target.pending().isPartOfMove()) { // a move may itself need a wave
-                Change.primary(target.withdrawn()).forEach(change -> recoveringPlaces.add(change.place()));
+                Change.primary(target.withdrawnBeforeVerdict()).forEach(change -> recoveringPlaces.add(change.place()));
             }
         }
         if (!unrecovered.isEmpty()) {
             long rollout = grouping.beginEmpty();
             List<Change> withdrawn = unrecovered.stream()
-                    .flatMap(target -> Change.primary(target.withdrawn()).stream())
+                    .flatMap(target -> Change.primary(target.withdrawnBeforeVerdict()).stream())
                     .map(change -> change.inRollout(rollout))
                     .toList();
             put(state.nextHaltNumber(), "", withdrawn, unrecovered);
@@ -93,10 +93,10 @@ final class RecoveryHolds {
     }
 
     /**
-     * Ends a halt that has had values withdrawn, or narrows it to the similar changes while its targets recover. It does not wait for a
-     * target that another halt holds, or the two could wait for each other.
+     * Returns whether a halt must last although some of its values are withdrawn, and if so narrows it to the similar changes. It does not wait
+     * for a target that another halt holds, or the two could wait for each other.
      */
-    void narrow(Halt halt, List<Change> withdrawn) {
+    boolean prolong(Halt halt, List<Change> withdrawn) {
         Holds holds = new Holds(state, rules);
         List<RolloutTarget> unrecovered = halt.targets().stream()
                 .flatMap(path -> Stream.ofNullable(state.target(path)))
@@ -107,11 +107,12 @@ final class RecoveryHolds {
                 .filter(change -> halt.places().contains(change.place()))
                 .toList();
         if (unrecovered.isEmpty() || !(haveSimilarChanges(inItsPlaces) || hasFailedElsewhere(halt, inItsPlaces))) {
-            state.endHalts(each -> each.number() == halt.number());
+            return false;
         } else if (halt.cause() != Halt.Cause.UNRECOVERED
                 || unrecovered.size() < halt.targets().size()) {
             put(halt.number(), halt.error(), inItsPlaces, unrecovered);
         }
+        return true;
     }
 
     /**

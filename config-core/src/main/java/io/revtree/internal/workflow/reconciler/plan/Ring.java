@@ -5,7 +5,7 @@ import java.util.Comparator;
 /**
  * A value of the field that {@code --wave-by} names. A change reaches the targets of lower rings first, and two rings never share a wave.
  *
- * @param number that of an enum value, or the one that the text spells; the greatest one for other texts
+ * @param number the number of an enum value, or the one that the text spells; the greatest number for other texts
  * @param text empty if the field is unset, which comes last
  */
 public record Ring(double number, String text) implements Comparable<Ring> {

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * The assignment of changes to roll-outs, and the count of each roll-out's verdicts. Not thread-safe.
  *
  * <p>A change gets its roll-out when the first change in its place enters a wave. Suppose ten commits each set the {@code password} of one
- * switch, and the first switch is admitted. All ten changes become roll-out 7, so the wave sizes apply to them together.
+ * switch, and the first switch is admitted. Until then all ten changes have the number 0, and now they become roll-out 7. The wave sizes apply
+ * to them together, and a later commit gets a canary of its own.
  */
 record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
 

@@ -147,11 +147,11 @@ public final class RolloutState {
     Set<ChangeGroup> pendingGroups() {
         Set<ChangeGroup> groups = new HashSet<>();
         ChangesCache.forEachRun(
-                needingWave(), RolloutTarget::changes, (changes, count) -> groups.addAll(ChangeGroup.sized(changes)));
+                needingWave(), RolloutTarget::changes, (changes, count) -> groups.addAll(ChangeGroup.allOf(changes)));
         ChangesCache.forEachRun(
                 needingWave(),
                 target -> target.failure() == null ? List.of() : target.changes(),
-                (changes, count) -> ChangeGroup.sized(changes).stream()
+                (changes, count) -> ChangeGroup.allOf(changes).stream()
                         .map(ChangeGroup.recoveryOf(changes))
                         .forEach(groups::add));
         return groups;
@@ -164,7 +164,7 @@ public final class RolloutState {
                 .toList();
         Set<ChangeGroup> groups = new HashSet<>();
         ChangesCache.forEachRun(
-                applied, member -> member.stage().sent(), (sent, count) -> groups.addAll(ChangeGroup.holding(sent)));
+                applied, member -> member.stage().sent(), (sent, count) -> groups.addAll(ChangeGroup.holdingOf(sent)));
         Stream<String> healthy = passed.in(groups).filter(path -> {
             RolloutTarget target = targets.get(path);
             return target == null || !(target.isExposed() || target.isAbsent() || target.isRemoved());
@@ -231,7 +231,8 @@ public final class RolloutState {
      * device, and the free calls of a large rollback, then cause no new choices.
      */
     private static @Nullable RolloutTarget asSeenByChoice(@Nullable RolloutTarget target) {
-        if (target == null || (target.isFree() && target.withdrawn().isEmpty())) {
+        if (target == null
+                || (target.isFree() && target.withdrawnBeforeVerdict().isEmpty())) {
             return null;
         }
         return target.stage() instanceof WaveStage.Retrying retry && retry.retryPermit() != RetryPermit.NONE

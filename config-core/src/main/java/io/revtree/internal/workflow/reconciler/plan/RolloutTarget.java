@@ -56,7 +56,10 @@ public record RolloutTarget(
         return failure != null && failure.holdsNobody();
     }
 
-    /** Returns whether the target is a <em>blocker</em>: it has failed, and must pass a wave of its own before others get its changes. */
+    /**
+     * Returns whether the target is a <em>blocker</em>: it has failed, and gets the next wave for itself. Until it passes, it also holds the
+     * targets that share its {@link #unresolved} changes.
+     */
     public boolean isBlocker() {
         return failure != null
                 && !failure.holdsNobody()
@@ -91,8 +94,11 @@ public record RolloutTarget(
         return notFailed(changes());
     }
 
-    /** Returns the changes that were sent, and reverted or replaced before their verdict. Nobody knows whether the device has survived them. */
-    List<Change> withdrawn() {
+    /**
+     * Returns the changes that were withdrawn while they awaited their verdict. Nobody knows whether the device has survived them, and no
+     * halt exists for them.
+     */
+    List<Change> withdrawnBeforeVerdict() {
         if (!hasFailed(Failure.Cause.INTERRUPTED)) {
             return List.of();
         }
@@ -105,7 +111,7 @@ public record RolloutTarget(
     /** Returns whether a withdrawn change was reverted, and not replaced by another value in its place. */
     boolean hasRevertedChange() {
         return failure != null
-                && withdrawn().stream()
+                && withdrawnBeforeVerdict().stream()
                         .anyMatch(gone -> changes().stream()
                                 .noneMatch(change -> change.place().equals(gone.place())));
     }

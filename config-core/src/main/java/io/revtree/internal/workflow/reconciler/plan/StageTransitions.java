@@ -253,7 +253,7 @@ final class StageTransitions {
 
     /** If the revert of a change fails, that change may be the cause, so the failure keeps naming it. */
     private RolloutTarget failedWhileFree(Cause cause) {
-        if (!old.withdrawn().isEmpty()) {
+        if (!old.withdrawnBeforeVerdict().isEmpty()) {
             return handled(old, Handling.ACCEPTED).at(new Free());
         }
         List<Change> changes = stage.sent().isEmpty() ? old.failedWith() : stage.sent();
@@ -289,7 +289,7 @@ final class StageTransitions {
 
     /** The failure keeps the withdrawn values, so that the target is their canary again if they are committed again. */
     private RolloutTarget withWithdrawnDetached() {
-        Set<Long> withdrawn = Change.ids(old.withdrawn());
+        Set<Long> withdrawn = Change.ids(old.withdrawnBeforeVerdict());
         return old.withFailure(Objects.requireNonNull(old.failure())
                 .with(old.failedWith().stream()
                         .map(change -> withdrawn.contains(change.id()) ? change.detached() : change)

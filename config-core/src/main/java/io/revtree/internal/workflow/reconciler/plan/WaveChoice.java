@@ -70,8 +70,7 @@ final class WaveChoice {
 
     private Chosen choose() {
         // 1. The targets that were retried beside the last wave have their changes already, and use up room. Those that
-        // have returned
-        //    are members, one ring at a time.
+        //    have returned are members, one ring at a time.
         List<RolloutTarget> retried =
                 targets.stream().filter(RolloutTarget::awaitsVerdict).toList();
         retried.forEach(room::takeForSent);
@@ -83,7 +82,7 @@ final class WaveChoice {
                 .forEach(members::add);
 
         // 2. The first candidate decides the ring. Nobody is admitted while a retried target of another ring awaits its
-        // verdict.
+        //    verdict.
         List<Candidate> unheld = unheld();
         List<Candidate> preferred = preferred(unheld);
         Ring ring = Stream.concat(
@@ -93,16 +92,16 @@ final class WaveChoice {
                 .orElse(null);
         if (retried.stream().allMatch(target -> target.ring().equals(ring))) {
             // 3. Candidates are admitted while their groups have room. A device that has had an unpassed value is the
-            // next canary too.
+            //    next canary too.
             preferred.stream()
                     .filter(candidate -> candidate.ring().equals(ring))
                     .sorted(Comparator.comparing(candidate -> !candidate.any(RolloutTarget::isExposed)))
                     .forEach(this::admitIfRoom);
 
-            // 4. The remaining room goes to the targets for which a wave cannot wait.
+            // 4. The remaining room goes to the absent and the tolerated targets, as permits for retries.
             permitRetries(unheld.stream()
                     .filter(candidate ->
-                            (ring == null || candidate.ring().equals(ring)) && !candidate.all(this::canBeAwaited))
+                            (ring == null || candidate.ring().equals(ring)) && !candidate.all(this::isLikelyToAnswer))
                     .toList());
         }
         return new Chosen(members, retryPermits, retrySlots);
@@ -160,8 +159,9 @@ final class WaveChoice {
         if (blocker == null) {
             return false;
         }
-        // Two blockers may each want the change of the other, so a blocker waits only for one that is stuck.
-        boolean mayGoBeside = (target.isBlocker() && canBeAwaited(target)) || isSameMove(target, blocker);
+        // A healthy target waits for any blocker. But two blockers may each want the change of the other, so a blocker
+        // waits for another one only if that is absent or halted.
+        boolean mayGoBeside = (target.isBlocker() && isLikelyToAnswer(target)) || isSameMove(target, blocker);
         return holds.isStuck(blocker) || !mayGoBeside;
     }
 
@@ -170,8 +170,8 @@ final class WaveChoice {
                 && one.pending().move().equals(other.pending().move());
     }
 
-    /** Returns whether a wave may wait for the call of a target, which is then likely to answer. */
-    private boolean canBeAwaited(RolloutTarget target) {
+    /** Returns whether a target is neither absent nor tolerated, so that a wave may wait for its call. */
+    private boolean isLikelyToAnswer(RolloutTarget target) {
         return target.stage() instanceof WaveStage.Waiting
                 && (target.isBlocker()
                         ? !holds.isStuck(target)
@@ -192,7 +192,7 @@ final class WaveChoice {
     private List<Candidate> preferred(List<Candidate> unheld) {
         List<Candidate> all = unheld.stream()
                 .filter(candidate ->
-                        candidate.all(this::canBeAwaited) && room.fits(candidate.targets, RolloutTarget::changes))
+                        candidate.all(this::isLikelyToAnswer) && room.fits(candidate.targets, RolloutTarget::changes))
                 .toList();
         List<Candidate> recovering = all.stream()
                 .filter(candidate -> candidate.any(target -> target.isBlocker() || target.hasRevertedChange()))

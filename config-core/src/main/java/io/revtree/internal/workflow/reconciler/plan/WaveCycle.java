@@ -77,7 +77,7 @@ public final class WaveCycle {
     /**
      * Ends the wave, and returns whether it had an applied member.
      *
-     * @param error that of its check; null if the wave passes
+     * @param error the error of its check; null if the wave passes
      */
     public boolean close(@Nullable String error) {
         timeOut();

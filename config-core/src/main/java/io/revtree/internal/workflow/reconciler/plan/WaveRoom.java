@@ -25,7 +25,7 @@ final class WaveRoom {
     private final Map<ChangeGroup, Long> left = new HashMap<>();
 
     private final ChangesCache<List<ChangeGroup>> limitedGroups = new ChangesCache<>(changes ->
-            ChangeGroup.sized(changes).stream().filter(left::containsKey).toList());
+            ChangeGroup.allOf(changes).stream().filter(left::containsKey).toList());
     private final ChangesCache<UnaryOperator<ChangeGroup>> recoveryGroups = new ChangesCache<>(ChangeGroup::recoveryOf);
 
     /** @param passed the numbers of targets that have passed, by group */
@@ -36,12 +36,12 @@ final class WaveRoom {
                 targets,
                 target -> target.isHandledAs(Failure.Handling.ACCEPTED) ? target.untried() : target.changes(),
                 (changes, count) ->
-                        ChangeGroup.sized(changes).forEach(group -> waiting.merge(group, count, Long::sum)));
+                        ChangeGroup.allOf(changes).forEach(group -> waiting.merge(group, count, Long::sum)));
         // A device has the changes of its running call, even if the tree has withdrawn them since.
         for (RolloutTarget target : targets) {
             if (!target.stage().sent().isEmpty()) {
-                Set<ChangeGroup> withdrawn = ChangeGroup.sized(target.stage().sent());
-                withdrawn.removeAll(ChangeGroup.sized(target.changes()));
+                Set<ChangeGroup> withdrawn = ChangeGroup.allOf(target.stage().sent());
+                withdrawn.removeAll(ChangeGroup.allOf(target.changes()));
                 withdrawn.forEach(group -> waiting.merge(group, 1L, Long::sum));
             }
         }
@@ -89,7 +89,7 @@ final class WaveRoom {
 
     /** Takes the room for the changes that a target has been sent. */
     void takeForSent(RolloutTarget target) {
-        takeIn(ChangeGroup.sized(target.stage().sent()));
+        takeIn(ChangeGroup.allOf(target.stage().sent()));
     }
 
     private void takeIn(Collection<ChangeGroup> groups) {

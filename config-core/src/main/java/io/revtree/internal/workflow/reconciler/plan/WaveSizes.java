@@ -73,7 +73,10 @@ public final class WaveSizes {
         return UNLIMITED;
     }
 
-    /** Returns the fewest waves in which a change can reach the waiting targets, each wave as the rings of its targets. The hundredth has all the rest. */
+    /**
+     * Returns the fewest waves in which a change can reach the waiting targets, each wave as the rings of its targets. The hundredth has all
+     * the rest.
+     */
     public List<List<Ring>> forecast(long passed, Stream<Ring> waiting) {
         List<Ring> rings = waiting.sorted().toList();
         List<List<Ring>> waves = new ArrayList<>();

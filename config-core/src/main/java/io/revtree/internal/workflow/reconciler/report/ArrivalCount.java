@@ -106,8 +106,10 @@ final class ArrivalCount {
                 namesTargets ? names(excused.stream()) : List.of());
     }
 
-    /** Returns whether a target has yet to pass a commit, or a later one that may have replaced its change. The first changes of a new
-     * reconciler name no commit. */
+    /**
+     * Returns whether a target has yet to pass a commit, or a later one that may have replaced its change. The first changes of a new
+     * reconciler name no commit.
+     */
     private boolean isOf(RolloutTarget target, long at) {
         return target.pending().since() <= at
                 && target.changes().stream()

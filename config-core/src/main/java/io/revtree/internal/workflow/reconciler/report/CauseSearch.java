@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The search for the commits that have changed failing targets, or their reads. It bisects history, so a commit costs O(log n)
- * comparisons. Later changes that cancel each other out may be missed. Not thread-safe.
+ * comparisons. If two commits cancel each other out, both may be missed. Not thread-safe.
  */
 final class CauseSearch {
 
@@ -49,7 +49,7 @@ final class CauseSearch {
      *
      * @param last its last call
      * @param since the sequence at which it became due; 0 if that is unknown
-     * @param isApplied whether the suspect state is the applied one, as after a failed check
+     * @param isApplied whether the call has succeeded, and a check has failed afterwards
      */
     @Nullable
     List<CommitObject> causes(String path, CallResult last, long since, boolean isApplied) {
@@ -63,6 +63,7 @@ final class CauseSearch {
                         .allMatch(read -> isKnowable.test(path, read.path().toString()))) {
             return null;
         }
+        // Commits after the failed call cannot have caused it.
         long head = timeline.head().commit().sequence();
         boolean isCalled = (isApplied || last.hasFailed()) && last.givenCommit() >= since;
         long until = isCalled ? Math.min(last.givenCommit(), head) : head;

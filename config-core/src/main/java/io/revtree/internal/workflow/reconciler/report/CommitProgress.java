@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The decision whether a commit with a deadline is applied, has failed, or still waits, by the targets that it has made due. For one use by one thread. */
+/**
+ * The decision whether a commit with a deadline is applied, has failed, or still waits, by the targets that it has made due. For one use by
+ * one thread.
+ */
 final class CommitProgress {
 
     static final int NAMED_MAX = 5;
@@ -90,8 +93,10 @@ final class CommitProgress {
                 || (target != null && target.pending().since() <= at);
     }
 
-    /** Returns whether {@code --excuse-absent} lets a commit be confirmed without a target. A device that has fallen silent after its call is
-     * never excused, since the commit may have cut it off. Nor is the new path of a move, which has not been tried yet. */
+    /**
+     * Returns whether {@code --excuse-absent} lets a commit be confirmed without a target. A device that has fallen silent after its call is
+     * never excused, since the commit may have cut it off. Nor is the new path of a move, which has not been tried yet.
+     */
     static boolean isExcused(LedgerRecords records, TargetState row) {
         if (!records.settings().excusesAbsent()
                 || row.isApplied()
@@ -106,8 +111,10 @@ final class CommitProgress {
                         || (target.isBlocker() && !target.unresolved().isEmpty()));
     }
 
-    /** Returns whether a failure can only be the fault of this commit. If a switch fails with the changes of two commits, and only one of them has
-     * passed on another switch, the other commit gets the blame. */
+    /**
+     * Returns whether a failure can only be the fault of this commit. If a switch fails with the changes of two commits, and only one of them
+     * has passed on another switch, the other commit gets the blame.
+     */
     private boolean isBlamedFor(Collection<Change> failed) {
         List<Change> all = failed.stream()
                 .filter(change -> change.kind() != Change.Kind.REPETITION)

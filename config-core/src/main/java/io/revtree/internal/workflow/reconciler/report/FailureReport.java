@@ -26,8 +26,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The failures of one reconciler in groups of similar errors, each with the commits that may have caused it. All targets are counted, but
- * the commits are searched only for a sample. For one use by one thread. */
+/**
+ * The failures of one reconciler in groups of similar errors, each with the commits that may have caused it. All targets are counted, but the
+ * commits are searched only for a sample. For one use by one thread.
+ */
 final class FailureReport {
 
     private static final int GROUPS_MAX = 20;

@@ -26,7 +26,7 @@ final class HiddenTargets {
     private final Timeline timeline;
 
     /** The targets that may lack a change which the caller can see. */
-    private final List<TargetState> dependent = new ArrayList<>();
+    private final List<TargetState> lackingVisibleChange = new ArrayList<>();
 
     private final List<TargetState> others = new ArrayList<>();
 
@@ -35,15 +35,16 @@ final class HiddenTargets {
         this.visible = visible;
         this.timeline = timeline;
         if (!visible.isAll()) {
+            // A drifted target has applied all commits, so none waits for it.
             records.targets()
                     .all()
                     .filter(row -> !row.isDrifted() && !visible.has(row.path()))
-                    .forEach(row -> (isDependent(row.path()) ? dependent : others).add(row));
+                    .forEach(row -> (mayLackVisibleChange(row.path()) ? lackingVisibleChange : others).add(row));
         }
     }
 
     /** The reads of a target are unknown until its first call has ended. */
-    private boolean isDependent(String path) {
+    private boolean mayLackVisibleChange(String path) {
         CallResult last = records.result(path);
         return last == null
                 || visible.hasPart(path)
@@ -56,7 +57,9 @@ final class HiddenTargets {
     List<TargetState> waitingFor(long sequence) {
         Predicate<TargetState> waits = row -> row.since() <= sequence;
         Stream<TargetState> madeDue = others.stream().anyMatch(waits) ? madeDue(sequence) : Stream.empty();
-        return Stream.concat(dependent.stream(), madeDue).filter(waits).toList();
+        return Stream.concat(lackingVisibleChange.stream(), madeDue)
+                .filter(waits)
+                .toList();
     }
 
     /** All targets count if the change of the commit cannot be read, or includes the schema. */

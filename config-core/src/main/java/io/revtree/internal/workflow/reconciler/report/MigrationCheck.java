@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  *
  * @param before the head, with the names of its schema
  * @param after the state of the commit, with the names of the new schema
- * @param start the head with the types of that state, for a comparison of bytes
+ * @param start the head with the types of the new schema, so that it can be compared with {@code after}
  * @param renames tells whether the JSON of a type has other names after the commit
  */
 public record MigrationCheck(
@@ -115,6 +115,7 @@ public record MigrationCheck(
         return " (in Java: reconcilers()." + call + ")";
     }
 
+    /** Returns whether the new schema lacks the pattern or the path of a target, which would look like the removal of its node. */
     private boolean losesTargets(TargetPattern pattern, LedgerRecords records) {
         Stream<String> targets = Stream.concat(
                 records.results().all().map(CallResult::path),
@@ -141,6 +142,7 @@ public record MigrationCheck(
         }
     }
 
+    /** Returns whether any call would get other values, types or names, in its target or in a read. */
     private boolean changesInput(TargetPattern pattern, LedgerRecords records) {
         AtomicBoolean changes = new AtomicBoolean();
         CommitStep step = new CommitStep(before, after);

@@ -28,8 +28,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cache of the targets that commits have made due, for one reconciler. A page of history asks for 100 commits each second, and each
- * may have reached all targets, so a path is kept once, and a commit is a set of bits. Thread-safe.
+ * The cache of the <em>own targets</em> of commits, which are those that a commit has made due, for one reconciler. The history in the web
+ * interface shows for each commit how many of them are applied. It asks for 100 commits each second, and each may have reached all targets, so
+ * every path has one position in a list, and a commit has the set of its positions as bits. Thread-safe.
  */
 public final class OwnTargetIndex {
 
@@ -41,7 +42,10 @@ public final class OwnTargetIndex {
 
     private static final List<State> URGENCY = List.of(State.FAILED, State.DUE, State.APPLIED);
 
-    /** @param earlierCalls the number of open calls for earlier commits; the end of each may record a read that adds a target */
+    /**
+     * The key of a cached search. It has the number of running calls for earlier commits, since the end of each may record a read that adds a
+     * target.
+     */
     private record Searched(BlobId commit, String pattern, long earlierCalls) {}
 
     private static final class Entry {
@@ -65,7 +69,7 @@ public final class OwnTargetIndex {
     /** The sequences of the commits of open calls. */
     private final List<Long> openCalls = new ArrayList<>();
 
-    /** The records whose states the entries have. */
+    /** The records from which the states of the entries were last taken. */
     private @Nullable LedgerRecords noted;
 
     private int foundInRequest;
@@ -111,6 +115,7 @@ public final class OwnTargetIndex {
         return all;
     }
 
+    /** Counts the targets of one commit. A hidden one counts only while it waits. With {@code lists}, the most urgent ones are named. */
     private OwnTargets count(BitSet own, BitSet hidden, Predicate<Entry> waits, boolean isPartial, boolean lists) {
         int targets = 0;
         int waiting = 0;
@@ -131,6 +136,7 @@ public final class OwnTargetIndex {
         return new OwnTargets(isPartial, targets, waiting, failing, List.copyOf(first));
     }
 
+    /** Takes the states of the entries from the records, unless they are the same as in the last request. */
     private void note(LedgerRecords records) {
         if (records == noted) {
             return;

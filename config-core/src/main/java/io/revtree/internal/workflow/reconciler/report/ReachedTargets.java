@@ -49,10 +49,12 @@ public final class ReachedTargets {
      */
     private ReachedTargets(
             Repository repository, CommitObject commit, Version before, Version after, boolean isUpgrade) {
+        // An upgrade of the schema only reseals, so both sides get the new bytes, and differ only in what they inherit.
         Tree to = after.tree.in(repository.storedContext(after.schema), before.tree);
         Tree from = isUpgrade ? to : before.tree.across(to.context());
         EffectiveTree earlier =
                 repository.effective(before.schema, isUpgrade ? after.schema : before.schema, from, before.tree);
+        // After a migration, the old side is converted, so that only values with another meaning differ.
         int era = repository.schemas().eraOf(before.schema);
         if (era < repository.schemas().eraOf(after.schema)) {
             from = ForwardConversion.ofDevices(repository.schemas().read(after.schema), era)
@@ -92,7 +94,7 @@ public final class ReachedTargets {
                 Tree.load(repository.storedContext(commit.schema()), commit.root(), commit.schema()), commit.schema());
     }
 
-    /** Returns the targets, for some entries in the index of readers. */
+    /** Returns the targets. Each is counted against the memory limit of the request. */
     Set<String> find(LedgerRecords records, ReaderIndex.Filter counts) {
         WorkMemory.Tally memory = new WorkMemory.Tally();
         differing(records, path -> memory.add(HEAP_PER_TARGET_BYTES));

@@ -28,11 +28,14 @@ import java.util.stream.Stream;
 /**
  * The conditions that the waves and the agents of a reconciler set for moves and for commits with a deadline. Thread-safe.
  *
- * @param name that of the reconciler
+ * @param name the name of the reconciler
  */
 public record RolloutConditions(String name, LedgerRecords records) {
 
-    /** Refuses to move the target of an agent, or a held one, whose new path would have to share its wave. The records must be at the head. */
+    /**
+     * Refuses a move of the node {@code from} if it takes a target away from {@code vacated} that has an agent, or that is held. The device
+     * of a held target could not follow until its wave comes. The records must be at the head.
+     */
     void admitMove(ConfigPath from, String vacated, CallGate gate) {
         if (records.hasAgents() && TargetListing.hasAny(records, vacated)) {
             throw new ReconcilerException(

@@ -31,8 +31,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The roll-outs of a reconciler as {@code revtree rollout} shows them: their waves so far, a forecast of the rest, and the reasons for halts.
- * It reads the pending changes of all targets once. Thread-safe. */
+/**
+ * The roll-outs of a reconciler as {@code revtree rollout} shows them: their waves so far, a forecast of the rest, and the reasons for halts.
+ * It reads the pending changes of all targets once. Thread-safe.
+ */
 public final class RolloutReport {
 
     private static final int NAMED_MAX = 5;

@@ -57,7 +57,7 @@ public final class TargetReport {
                 .toList();
     }
 
-    /** Returns one target in the same way; null if the path is none. */
+    /** Returns one target in the same way; null if the path is not a target. */
     public @Nullable TargetStatus of(String path, boolean hasInstance) {
         return status(view.spelled(path), hasInstance);
     }
@@ -72,10 +72,10 @@ public final class TargetReport {
         String held = whyHeld(row);
         String shared = row.isApplied() ? whySharingDevice(path) : null;
         // Without a head, no target is known to be applied.
-        boolean isDue = row.isApplied() ? !view.hasHead() : held != null;
+        boolean showsAsDue = row.isApplied() ? !view.hasHead() : held != null;
         return new TargetStatus(
                 path,
-                shared != null ? State.DRIFTED : isDue ? State.DUE : state(row, hasInstance),
+                shared != null ? State.DRIFTED : showsAsDue ? State.DUE : state(row, hasInstance),
                 row.isRemoved(),
                 applied == null ? null : new CommitId(RecordIds.id(applied.commit())),
                 applied == null ? null : CommitObject.instant(applied.time()),
@@ -99,7 +99,7 @@ public final class TargetReport {
             return State.APPLIED;
         } else if (row.isRunning()) {
             return hasInstance ? State.RUNNING : State.DUE;
-        } else if (row.waits()) {
+        } else if (row.isStuck()) {
             return row.isDrifted() || row.isDisputed() ? State.DRIFTED : State.FAILED;
         }
         return row.call() instanceof CallState.BackingOff && !row.trouble().isAbsence() ? State.RETRYING : State.DUE;

@@ -58,7 +58,7 @@ final class VisibleLayers {
         }
     }
 
-    /** The state before a target became due stands for a pruned one. */
+    /** Returns the state of the applied commit. If that was pruned, the last one before the target became due has the same layers. */
     private @Nullable CommitState applied(CallResult last, long since) {
         CommitObject commit =
                 repository.commits().find(RecordIds.id(last.applied().commit()));

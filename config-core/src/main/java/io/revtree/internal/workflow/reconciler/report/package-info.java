@@ -1,4 +1,7 @@
-/** The answers from the records of a reconciler, which write nothing: status, reach, and the conditions for commits. Start at {@code LedgerReport}. */
+/**
+ * The answers from the records of a reconciler, which write nothing: status, reach, and the conditions for commits. Start at
+ * {@code LedgerReport}.
+ */
 @NullMarked
 package io.revtree.internal.workflow.reconciler.report;
 

@@ -56,7 +56,7 @@ final class InputChanges {
     /**
      * Returns the changes since an input.
      *
-     * @param sequence that of a commit with this input; negative if none is known
+     * @param sequence the sequence of a commit with this input; negative if none is known
      * @param content returns the node of that input; empty if it is unknown, so that all fields count as changed
      */
     List<Change> since(TargetInput earlier, long sequence, Supplier<ByteString> content) {
@@ -89,7 +89,10 @@ final class InputChanges {
                 .changes();
     }
 
-    /** Returns whether the state of a commit has a change already; false if that state cannot be read, or a migration has converted it. */
+    /**
+     * Returns whether the tree of a commit has a change already, so that it is not among the changes from there to the head. Returns false if
+     * that tree cannot be read, or a migration has converted it since.
+     */
     boolean isMadeAt(long sequence, Change change) {
         Predicate<Change> isSame = switch (change.kind()) {
             case FIELD, READ -> other -> other.id() == change.id();

@@ -22,7 +22,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The differences between two versions of a target, by place: the path of a field without keys and positions. For one use by one thread. */
+/**
+ * The differences between two versions of a target as {@link Change}s, by place: the path of a field without keys and positions. For one use by
+ * one thread.
+ *
+ * <p>If {@code ports/p1} and {@code ports/p2} both get {@code mtu=9000}, there are two changes in the place {@code ports.mtu}. One of the kind
+ * {@code FIELD} stands for the value, wherever it is set. One of the kind {@code ELEMENTS} stands for these two edits with their keys.
+ */
 final class PlaceDiff {
 
     /** The limit on the values of one place that are changes of their own. Its change of the kind {@code ELEMENTS} covers all values. */
@@ -75,7 +81,7 @@ final class PlaceDiff {
         return keys;
     }
 
-    /** @param keys those of the elements on the way; empty outside of lists, maps and children */
+    /** @param keys the keys of the elements on the way to these messages; empty outside of lists, maps and children */
     private void compareFields(@Nullable NodeType type, String place, String keys, Message from, Message to) {
         for (FieldDescriptor field : to.getDescriptorForType().getFields()) {
             Object old = field.isRepeated() || from.hasField(field) ? from.getField(field) : null;
@@ -171,6 +177,7 @@ final class PlaceDiff {
         elements.put(kept, StableHash.of(elements.getOrDefault(kept, 0L), edit));
     }
 
+    /** Returns a place, or the common one for all that exceed the limits. */
     private String bounded(String place) {
         return values.containsKey(place) || (values.size() < PLACES_MAX && place.length() <= PLACE_CHARS_MAX)
                 ? place

@@ -47,8 +47,9 @@ final class ReadChanges {
     }
 
     /**
-     * Returns that change, and one for each own field of the node that differs from an earlier commit. Suppose a profile's {@code mtu=90} has cut
-     * a canary off, and somebody edits the profile's note. The whole profile is then another value, and only the change for the MTU keeps the halt.
+     * Returns that change, and one for each own field of the node that differs from an earlier commit. Suppose a profile's {@code mtu=90} has
+     * cut a canary off, and somebody edits the profile's note. The whole profile is then another value, and only the change for the MTU keeps
+     * the halt.
      *
      * @param sequence negative for a read that is new to the target
      */

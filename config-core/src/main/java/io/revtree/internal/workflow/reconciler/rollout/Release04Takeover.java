@@ -14,25 +14,36 @@ import java.util.List;
 record Release04Takeover(LedgerRecords records, RolloutSync sync) {
 
     void run() {
+        // 1. Read the old roll-outs, and delete them.
         List<Release04Rollouts.Open> open = records.release04().open();
         List<String> freed = records.targets()
                 .all()
                 .map(TargetState::path)
-                .filter(records.targets()::isExempt)
+                .filter(records.targets()::isFreedByRelease04)
                 .toList();
         records.discardPendingChanges();
+
+        // 2. Compute the pending changes. Those of the called targets come first, since the search would take an
+        //    applied one as passed.
         open.forEach(rollout -> rollout.targets().forEach(target -> noteCall(rollout, target)));
-        sync.searchAll(false);
+        sync.searchAll(/* predictsReadsAgain= */ false);
+
+        // 3. Give the changes their old roll-outs and halts, and free the targets that an admin had freed.
         AdoptedRollout.addAll(
                 open.stream().map(this::adopted).toList(),
                 records.release04().lastNumber(),
                 records.rollouts(),
                 records.settings().waveRules());
         freed.forEach(path -> sync.planner().handle(path, RolloutEvent.OfAdmin.FREED));
+
+        // 4. Operators have been notified of these halts already.
         Alarms.markRaised(records);
     }
 
-    /** A target that was called in the present wave has not passed its changes, even if it is applied. */
+    /**
+     * A target that was called in the present wave has not passed its changes, even if it is applied. It becomes a blocker, and so the
+     * canary, unless its failure was tolerated.
+     */
     private void noteCall(Release04Rollouts.Open rollout, Release04Rollouts.Target target) {
         String path = target.path();
         boolean hasHalted = hasHalted(rollout, target);
@@ -40,7 +51,7 @@ record Release04Takeover(LedgerRecords records, RolloutSync sync) {
             return;
         }
         if (records.rollouts().target(path) == null) {
-            sync.unpassSince(path, target.since());
+            sync.markPendingSince(path, target.since());
         }
         sync.planner()
                 .handle(
@@ -58,18 +69,20 @@ record Release04Takeover(LedgerRecords records, RolloutSync sync) {
                 .filter(target -> hasHalted(rollout, target))
                 .map(Release04Rollouts.Target::path)
                 .toList();
+        AdoptedRollout.Failed halt = failed.isEmpty()
+                ? null
+                : new AdoptedRollout.Failed(
+                        failed,
+                        Halt.Cause.valueOf(cause(rollout, failed.get(0)).name()),
+                        rollout.halt(),
+                        rollout.checkError());
         return new AdoptedRollout(
                 rollout.number(),
                 rollout.start(),
                 rollout.lastCommit(),
                 rollout.targets().stream().map(Release04Rollouts.Target::path).toList(),
-                failed,
-                failed.isEmpty()
-                        ? Halt.Cause.STOPPED
-                        : Halt.Cause.valueOf(cause(rollout, failed.get(0)).name()),
-                rollout.halt(),
-                rollout.checkError(),
-                rollout.stop().isEmpty() ? null : rollout.stop().split(": ", 2)[0]);
+                halt,
+                rollout.stop());
     }
 
     private static boolean hasHalted(Release04Rollouts.Open rollout, Release04Rollouts.Target target) {
@@ -80,6 +93,7 @@ record Release04Takeover(LedgerRecords records, RolloutSync sync) {
         if (!rollout.checkError().isEmpty()) {
             return Failure.Cause.CHECK_FAILED;
         }
-        return records.state(path).waits() ? Failure.Cause.REFUSED : Failure.Cause.TIMED_OUT;
+        boolean hasFailedPermanently = records.state(path).isStuck();
+        return hasFailedPermanently ? Failure.Cause.REFUSED : Failure.Cause.TIMED_OUT;
     }
 }

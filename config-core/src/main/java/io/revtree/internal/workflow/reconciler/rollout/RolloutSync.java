@@ -90,13 +90,15 @@ public final class RolloutSync {
         if (records.release04().exist()) {
             new Release04Takeover(records, this).run();
         } else if (!records.changeSearch().coversAllTargets()) {
-            searchAll(false);
+            searchAll(/* predictsReadsAgain= */ false);
         }
         // A pass or a halt changes further targets, so this is repeated until nothing changes.
         Set<String> edited;
         do {
             edited = records.takeEdited();
-            forEachMove(head.readingAhead(List.copyOf(edited), records), move -> search(move, false));
+            forEachMove(
+                    head.readingAhead(List.copyOf(edited), records),
+                    move -> search(move, /* predictsReadsAgain= */ false));
             planner.updateHalts();
             edited.addAll(records.rolloutTables().takeRestaged());
             forEachMove(edited.stream(), this::grantPermits);
@@ -136,7 +138,7 @@ public final class RolloutSync {
                 planner.handle(
                         row.path(),
                         new RolloutEvent.FailedEarlier(
-                                row.waits() ? Failure.Cause.REFUSED : Failure.Cause.TIMED_OUT,
+                                row.isStuck() ? Failure.Cause.REFUSED : Failure.Cause.TIMED_OUT,
                                 Failure.Handling.ACCEPTED,
                                 change -> false));
             }
@@ -205,7 +207,7 @@ public final class RolloutSync {
             if (!example.appliedReads().isEmpty()) {
                 List<RolloutTarget> free =
                         state.targets().stream().filter(RolloutTarget::isFree).toList();
-                searchAll(true);
+                searchAll(/* predictsReadsAgain= */ true);
                 free.forEach(target -> planner.handle(target.path(), RolloutEvent.OfAdmin.FREED));
                 update();
             }
@@ -213,7 +215,7 @@ public final class RolloutSync {
     }
 
     /** Makes all changes of a target from a commit on pending again, although its calls have brought them. */
-    void unpassSince(String path, long since) {
+    void markPendingSince(String path, long since) {
         setChanges(path, search.since(since, search.inputBefore(since, path), records.state(path)));
     }
 
@@ -227,7 +229,7 @@ public final class RolloutSync {
     public void reseal(Resealer resealer, LedgerCursor earlier) {
         state.targets().forEach(target -> setChanges(target.path(), search.resealed(target, resealer, earlier)));
         update();
-        searchAll(false);
+        searchAll(/* predictsReadsAgain= */ false);
         if (!state.rollouts().isEmpty() && resealer.marksSecrets(RecordIds.id(earlier.schema()))) {
             planner.redact(Resealer.REMOVED_TEXT);
         }
@@ -254,7 +256,7 @@ public final class RolloutSync {
             if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !search.isRepetition(row))) {
                 // A wave must not wait for the end of a backoff, or for a target that only a retry would call.
                 boolean needsRetry =
-                        permit == CallPermit.ADMITTED && (row.waits() || row.call() instanceof CallState.BackingOff);
+                        permit == CallPermit.ADMITTED && (row.isStuck() || row.call() instanceof CallState.BackingOff);
                 records.putPermitted((needsRetry ? row.after(new TargetEvent.Retried()) : row)
                         .after(new TargetEvent.Permitted(permit)));
             }
@@ -307,7 +309,7 @@ public final class RolloutSync {
                 && old.awaitsVerdict()
                 && !old.isFree()
                 && !old.pending().isPartOfMove()) {
-            search(PendingMoves.connected(records, path), false);
+            search(PendingMoves.connected(records, path), /* predictsReadsAgain= */ false);
             if (!old.equals(state.target(path))) {
                 planner.handle(path, new RolloutEvent.AlsoSent(search.readByLastCall(path)));
             }
@@ -325,7 +327,7 @@ public final class RolloutSync {
     public void fellBack(String path, long since) {
         RolloutTarget old = state.target(path);
         if (old == null || !old.isExposed()) {
-            unpassSince(path, since);
+            markPendingSince(path, since);
         }
         planner.handle(path, OfDevice.FELL_BACK);
     }

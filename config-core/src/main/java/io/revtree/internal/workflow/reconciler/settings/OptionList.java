@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The {@link StoredSettings} as the options of {@code revtree reconcile} that an operator would type. Immutable. */
 public final class OptionList {
 
-    /** The name under which the safeguards have a summary of the driver. It is compared, but not listed, since it is not an option. */
+    /** The entry of {@link StoredSettings#safeguards} that sums up the driver's command. It is compared, but not listed. */
     private static final String DRIVER = "--";
 
     private static final Pattern UNQUOTED = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
@@ -24,7 +24,11 @@ public final class OptionList {
 
     private OptionList() {}
 
-    /** @param reads those of the calls; null if a driver in Java chooses them, or if the ledger does not know them */
+    /**
+     * Returns the options for some settings.
+     *
+     * @param reads the values of {@code --read} and {@code --refs}; null if a driver in Java chooses them, or if the ledger does not know them
+     */
     public static OptionList of(StoredSettings settings, @Nullable DeclaredReads reads) {
         OptionList all = new OptionList();
         StoredSettings.ForAgents agents = settings.agents();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * All settings of a reconciler that its ledger keeps, so that they hold for every instance. {@link InstanceOptions#mergeInto} changes them, and
  * {@link OptionList} shows and compares them.
  *
- * @param pattern that of the targets; empty until the reconciler is registered
+ * @param pattern the pattern of the targets; empty until the reconciler is registered
  * @param agents null if the instances have a driver
  * @param waves {@link WavePolicy#NONE} without waves
  * @param identity the field by which the driver finds a device; empty for none

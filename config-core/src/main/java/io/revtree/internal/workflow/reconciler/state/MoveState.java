@@ -1,18 +1,23 @@
 package io.revtree.internal.workflow.reconciler.state;
 
-/** The part that a path has in unfinished moves. A move from {@code /a} to {@code /b} takes a removal at {@code /a}, which tells the driver the
- * destination so that it spares the device, and then a call at {@code /b}. */
+/**
+ * The part that a path has in unfinished moves. A move from {@code /a} to {@code /b} takes a removal at {@code /a}, which tells the driver
+ * the destination so that it spares the device, and then a call at {@code /b}.
+ */
 public sealed interface MoveState {
 
     record None() implements MoveState {}
 
-    /** The next call is a removal, even if the tree has another node here. Without a destination, it wipes the device. */
+    /**
+     * The next call is a removal, even if the tree has another node here. If the moved node has been deleted since, {@code to} is empty, and
+     * the removal wipes the device.
+     */
     record Leaving(@Override String to) implements MoveState {}
 
     /** The next call brings the device of another path, after the removal there. */
     record Arriving(@Override String from) implements MoveState {}
 
-    /** One device leaves, and then another one arrives. */
+    /** One device leaves, and then another one arrives, as in a swap or a chain of moves. */
     record Swapping(@Override String to, @Override String from) implements MoveState {}
 
     /** Returns whether the next call is a removal, whatever the tree has at the path. */

@@ -68,7 +68,7 @@ public sealed interface TargetEvent {
     /**
      * The facts of a call that has ended.
      *
-     * @param destination that of a removal for a move; otherwise empty
+     * @param destination the new path if the call is the removal for a move; otherwise empty
      * @param firstAfter the commit after that of the call
      * @param difference null if the head has its input
      */
@@ -123,7 +123,10 @@ public sealed interface TargetEvent {
     /** The node of this path's device has moved to a destination; that is empty if the node has been deleted since. */
     record MovedTo(String destination) implements OfMove {}
 
-    /** A node has moved here from {@code source}. It was added by the commit {@code added}, and its device lacks the commits from {@code since} on. */
+    /**
+     * A node has moved here from {@code source}. It was added by the commit {@code added}, and its device lacks the commits from
+     * {@code since} on.
+     */
     record MovedFrom(String source, long added, long since, long time) implements OfMove {}
 
     /**

@@ -56,8 +56,8 @@ public record TargetState(
      * The failures since the last success.
      *
      * @param attempts the number of calls for the present state
-     * @param error that of the last call, or the description of drift; empty for none
-     * @param time that of the last failure
+     * @param error the error of the last call, or the description of drift; empty for none
+     * @param time the time of the last failure
      * @param refusedBefore the commit after the last one whose call failed permanently
      * @param isAbsence whether the error only says that the device was not reached
      */
@@ -108,8 +108,8 @@ public record TargetState(
         return call instanceof CallState.Disputed;
     }
 
-    /** Returns whether only a change or a retry leads to a call. */
-    public boolean waits() {
+    /** Returns whether the target gets no call by itself: it has refused, drifted or is disputed, and needs a change or a retry. */
+    public boolean isStuck() {
         return call instanceof CallState.Refused || isDrifted() || isDisputed();
     }
 

@@ -39,8 +39,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine of one target in a ledger: a pure function from a {@link TargetState} and a {@link TargetEvent} to the next state and
- * its effects on other records. docs/design/ledger.md has its tables. An instance holds the fields of the next state while that is computed. */
+/**
+ * The state machine of one target in a ledger: a pure function from a {@link TargetState} and a {@link TargetEvent} to the next state and its
+ * effects on other records. docs/design/ledger.md has its tables. An instance holds the fields of the next state while that is computed.
+ */
 public final class Transitions {
 
     /** A consequence for other records, which the ledger carries out. */
@@ -176,6 +178,7 @@ public final class Transitions {
         }
     }
 
+    /** A target becomes applied if the head has the input of its last call, unless its device is uncertain or has to move. */
     private void compared(Compared head) {
         Difference difference = head.difference();
         if (difference == null && !isUncertain && !old.isPartOfMove()) {
@@ -188,6 +191,7 @@ public final class Transitions {
             }
             dueUnlessRunning();
         }
+        // The commit of the removal is not known exactly. An earlier one is safe: it only repeats more additions.
         if ((head.isRemoved() || move.vacates()) && left == 0) {
             left = head.first() == 0 ? 1 : Math.max(since, head.first());
         }
@@ -251,6 +255,7 @@ public final class Transitions {
         effects.add(Effect.RECORD_RESULT);
         cause(Effect.REPEAT_ADDITIONS, ended.wipes());
         cause(Effect.REPEAT_DESTINATION, ended.isRemoval() && !move.to().isEmpty());
+        // The target stays due since the same commit if another call must follow for that commit.
         boolean isUnfinished = isRepeated || (ended.isRemoval() && move.vacates());
         forgetCalls();
         permit = isRepeated ? old.permit() : permit;
@@ -281,6 +286,7 @@ public final class Transitions {
         noteError(failed.error(), failed.now(), failed.isOfDevice() && !old.hasError());
         lost(failed.loss());
         refusedBefore = isPermanent ? ended.firstAfter() : refusedBefore;
+        // A call for an outdated state says nothing about the present one, so the next call needs no backoff.
         boolean isOutdated = ended.difference() != null
                 || !ended.destination().equals(move.to())
                 || (rollback > 0 && rollback >= ended.firstAfter());
@@ -343,14 +349,17 @@ public final class Transitions {
         }
     }
 
-    /** Returns the move of a path whose own node is back before its device has left. If a stray still needs a wiping removal at this path, the
-     * own device first leaves by a move to the same path, which spares it. */
+    /**
+     * Returns the move of a path whose own node is back before its device has left. If a stray still needs a wiping removal at this path, the
+     * own device first leaves by a move to the same path, which spares it.
+     */
     private MoveState comingBack() {
         return strays.isEmpty()
                 ? move.withoutLeaving()
                 : new MoveState.Swapping(old.path(), move.from().isEmpty() ? old.path() : move.from());
     }
 
+    /** Makes the next call the wiping removal of a stray, unless the path has another removal to make first. */
     private void takeNextStray() {
         if (!strays.isEmpty() && !move.vacates()) {
             move = move.leaving("");
@@ -381,6 +390,7 @@ public final class Transitions {
         rollback = difference != null && difference.rollback() > 0 ? difference.rollback() : rollback;
     }
 
+    /** Makes the target due without the failures and the permit of its earlier calls. */
     private void forgetCalls() {
         dueAtOnce();
         noteError("", 0, false);
@@ -397,6 +407,7 @@ public final class Transitions {
         isAbsence = false;
     }
 
+    /** Takes a removal out of the count for the brake on mass removals. */
     private void acceptRemovalIf(boolean isAccepted) {
         existence = isAccepted && old.isRemoved() ? Existence.REMOVED : existence;
     }

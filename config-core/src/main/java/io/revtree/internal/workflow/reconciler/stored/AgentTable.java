@@ -18,7 +18,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The facts about the agent of each target: its last sign of life, and its last call. A target without a row counts as present. Only reads are thread-safe. */
+/**
+ * The facts about the agent of each target: its last sign of life, and its last call. A target without a row counts as present. Only reads
+ * are thread-safe.
+ */
 public final class AgentTable {
 
     private static final long ABSENCE_MICROS = TimeUnit.MICROSECONDS.convert(AgentSettings.ABSENCE);
@@ -101,6 +104,8 @@ public final class AgentTable {
         Sighting old = row(path);
         Sighting.Builder next = old.toBuilder().setSeen(Math.max(old.getSeen(), time));
         if (isNew || !old.getIsSummoned()) {
+            // An agent that has been absent counts as just returned until it has kept asking for the time of an
+            // absence.
             long returned = old.getIsAbsent() && old.getSeen() != 0 ? time : old.getReturned();
             next.clearIsSummoned().clearIsAbsent().setReturned(time - returned >= ABSENCE_MICROS ? 0 : returned);
         }

@@ -15,7 +15,7 @@ public final class AlarmLog {
     /**
      * The content of a new alarm.
      *
-     * @param commit that of the halted roll-out; empty for none
+     * @param commit the commit of the halted roll-out; empty for none
      * @param targets the number of targets that have caused it, and {@code paths} the first of them
      */
     public record Content(boolean isBrake, String reason, ByteString commit, long targets, List<String> paths) {}

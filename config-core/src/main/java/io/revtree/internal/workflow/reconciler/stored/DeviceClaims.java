@@ -14,8 +14,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The index between targets and the devices that their {@code --identity} names. A <em>claim</em> is one relation of a target to a device. No
- * lookup grows with the fleet, even if all its targets have one identity. Only reads are thread-safe.
+ * The index between targets and the devices that their {@code --identity} names. A <em>claim</em> is one relation of a target to a device. Only
+ * reads are thread-safe.
+ *
+ * <p>One table has three kinds of row: the claims of a target, under its path; one row for each claim, under its role, device and path; and a
+ * mark for each device that several targets configure. So no lookup grows with the fleet, even if all its targets have one identity.
  */
 public final class DeviceClaims {
 

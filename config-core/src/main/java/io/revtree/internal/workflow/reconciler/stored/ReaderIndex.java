@@ -17,7 +17,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The index from reads to the targets that have made them, so that an edit of a profile finds its switches without a scan. Only reads are thread-safe. */
+/**
+ * The index from reads to the targets that have made them, so that an edit of a profile finds its switches without a scan. Only reads are
+ * thread-safe.
+ *
+ * <p>Each entry has the range of commits that concern it. If the call of {@code s01} for commit 5 first reads {@code /profiles/lab}, the entry
+ * begins {@code from} 6, so commit 4 does not wait for {@code s01} even if it has edited that profile. The range normally has no end, and the
+ * entry is deleted when a successful call no longer makes the read. A failed call may just not have got that far, so its entries stay. If that
+ * call was a removal, they end {@code until} its commit, since a device that is being removed will get no later value.
+ */
 public final class ReaderIndex {
 
     /** The limit on the different reads of one call. */
@@ -26,7 +34,13 @@ public final class ReaderIndex {
     /** The {@code from} of a read that no call has made yet. */
     private static final long EXPECTED = Long.MAX_VALUE;
 
-    // No path has a control character.
+    /** The {@code until} of an entry that concerns all later commits. */
+    private static final long NO_END = 0;
+
+    /** The {@code until} of an entry that has ended at an unknown commit. It concerns no commit after the first. */
+    private static final long ENDED = 1;
+
+    // A key is the read, a line feed, and the target. No path has a control character.
     private static final String BEFORE_TARGET = "\n";
     private static final String AFTER_TARGETS = "\u000b";
 
@@ -36,15 +50,15 @@ public final class ReaderIndex {
 
         Filter ALL = (from, until) -> true;
 
-        /** The entries that a new commit concerns, which are all but the reads that a failed removal no longer makes. */
-        Filter CURRENT = (from, until) -> until == 0;
+        /** The entries that a new commit concerns. */
+        Filter CURRENT = (from, until) -> until == NO_END;
 
         /** Returns the entries that the commit with a sequence concerned. */
         static Filter at(long sequence) {
-            return (from, until) -> from <= sequence && (until == 0 || sequence < until);
+            return (from, until) -> from <= sequence && (until == NO_END || sequence < until);
         }
 
-        /** Returns whether an entry counts that concerns the commits from one sequence until another, which is 0 for no end. */
+        /** Returns whether an entry with a range of commits counts. */
         boolean accepts(long from, long until);
     }
 
@@ -62,33 +76,33 @@ public final class ReaderIndex {
     }
 
     /**
-     * Follows a new result of a target. A call may fail before it comes to the read that made it due, so the earlier reads stay until a call
-     * succeeds. Returns these dropped reads.
+     * Updates the entries of a target for a new result. Returns the earlier reads that a failed call has not made, and whose entries stay.
      *
      * @param result null if the target is gone
      * @param firstAfter the sequence after that of the call's commit; 0 if it is unknown
      */
     List<String> update(String path, Result old, @Nullable Result result, long firstAfter) {
-        Set<String> unused = readsOf(old);
-        Set<String> dropped = new TreeSet<>(old.getDroppedList());
+        Set<String> ofLastCall = readsOf(old);
+        Set<String> notMade = new TreeSet<>(old.getDroppedList());
         for (String read : readsOf(result)) {
-            if (dropped.remove(read)) {
+            if (notMade.remove(read)) {
                 edit(read, path, Reader.Builder::clearUntil);
-            } else if (!unused.remove(read)) {
+            } else if (!ofLastCall.remove(read)) {
                 edit(read, path, entry -> entry.setFrom(firstAfter));
             }
         }
-        dropped.addAll(unused);
-        if (result != null && result.getFailed() && dropped.size() <= READS_MAX) {
-            // The device of a removed target will get no later value, so later commits must not wait for it.
-            UnaryOperator<Reader.Builder> edit = result.getDigest().isEmpty()
-                    ? entry -> entry.getUntil() > 0 ? entry : entry.setUntil(Math.max(1, firstAfter))
-                    : Reader.Builder::clearUntil;
-            dropped.forEach(read -> edit(read, path, edit));
-            return List.copyOf(dropped);
+        notMade.addAll(ofLastCall);
+        // The limit keeps a driver that fails with ever new reads from filling the index.
+        if (result == null || !result.getFailed() || notMade.size() > READS_MAX) {
+            notMade.forEach(read -> rows.putUnchecked(key(read, path), null));
+            return List.of();
         }
-        dropped.forEach(read -> rows.putUnchecked(key(read, path), null));
-        return List.of();
+        boolean isRemoval = result.getDigest().isEmpty();
+        UnaryOperator<Reader.Builder> setEnd = isRemoval
+                ? entry -> entry.getUntil() == NO_END ? entry.setUntil(Math.max(ENDED, firstAfter)) : entry
+                : Reader.Builder::clearUntil;
+        notMade.forEach(read -> edit(read, path, setEnd));
+        return List.copyOf(notMade);
     }
 
     private static Set<String> readsOf(@Nullable Result row) {
@@ -119,12 +133,12 @@ public final class ReaderIndex {
     public void expect(Read read, String path, boolean isExpected) {
         String key = key(read.text(), path);
         Reader old = rows.get(key);
-        if (old == null ? isExpected : old.getFrom() == EXPECTED) {
+        // The entry of a read that a call has really made stays as it is.
+        if (isExpected && old == null) {
             rows.putUnchecked(
-                    key,
-                    isExpected
-                            ? Reader.newBuilder().setKey(key).setFrom(EXPECTED).build()
-                            : null);
+                    key, Reader.newBuilder().setKey(key).setFrom(EXPECTED).build());
+        } else if (!isExpected && old != null && old.getFrom() == EXPECTED) {
+            rows.putUnchecked(key, null);
         }
     }
 
@@ -132,6 +146,7 @@ public final class ReaderIndex {
         rows.all().filter(row -> row.getFrom() == EXPECTED).forEach(row -> rows.putUnchecked(row.getKey(), null));
     }
 
+    /** Lets all entries begin at the first commit, after the branch was reset. */
     void forgetSequences() {
         rows.all()
                 .filter(row -> row.getFrom() != EXPECTED)
@@ -139,7 +154,7 @@ public final class ReaderIndex {
                         row.getKey(),
                         row.toBuilder()
                                 .clearFrom()
-                                .setUntil(Math.min(1, row.getUntil()))
+                                .setUntil(row.getUntil() == NO_END ? NO_END : ENDED)
                                 .build()));
     }
 

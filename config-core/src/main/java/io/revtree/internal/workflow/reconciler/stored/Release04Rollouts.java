@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The roll-outs as release 0.4 has stored them. They stay untouched until this release takes them over, and are then deleted. */
 public final class Release04Rollouts {
@@ -23,7 +24,7 @@ public final class Release04Rollouts {
      * @param lastCommit the sequence of the head when it began
      * @param halt the reason of a halt by failures; empty for none
      * @param checkError empty unless the check has caused that halt
-     * @param stop the reason of an admin's halt; empty for none
+     * @param stop the reason of a halt that only an admin ends, without its details; null for none
      */
     public record Open(
             long number,
@@ -31,7 +32,7 @@ public final class Release04Rollouts {
             long lastCommit,
             String halt,
             String checkError,
-            String stop,
+            @Nullable String stop,
             List<Target> targets) {}
 
     /**
@@ -78,7 +79,7 @@ public final class Release04Rollouts {
                         rollout.getSequence(),
                         rollout.getHalt(),
                         rollout.getCheckError(),
-                        rollout.getStop(),
+                        rollout.getStop().isEmpty() ? null : rollout.getStop().split(": ", 2)[0],
                         byRollout.getOrDefault(rollout.getNumber(), List.of()).stream()
                                 .map(member -> new Target(
                                         TargetKeys.path(member.getKey().substring(NUMBER_CHARS), member.getPath()),

@@ -17,8 +17,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored table as a map of decoded values, whose edits stay in memory until {@link #writeTo}. A lookup decodes one row, and the first
- * listing decodes all. A row may <em>imply</em> another value than it spells, as {@link RolloutTables} explains. Only reads are thread-safe.
+ * A stored table as a map of decoded values, for one transaction. Its edits stay in memory until {@link #writeTo}, which is called once. A lookup
+ * decodes one row, and the first listing decodes all. Only reads are thread-safe.
+ *
+ * <p>A row may <em>imply</em> another value than it spells. For example, the row of a waiting target implies a member of the open wave if
+ * another table says that the target is admitted. Such a row need not be written when the target enters the wave.
  */
 final class TableMap<K, V, M extends Message> extends AbstractMap<K, V> {
 
@@ -57,7 +60,7 @@ final class TableMap<K, V, M extends Message> extends AbstractMap<K, V> {
         this.isLoaded = table.size() == 0;
     }
 
-    /** Takes the entries of the map that has written this table, which nobody may use afterwards. */
+    /** Takes the decoded entries of the map that has written this table. That map must not be used afterwards. */
     void takeDecoded(TableMap<K, V, M> writer) {
         if (writer.isLoaded && !isLoaded) {
             cells = writer.cells;
@@ -158,7 +161,7 @@ final class TableMap<K, V, M extends Message> extends AbstractMap<K, V> {
         return !edited.isEmpty();
     }
 
-    /** Returns a side tree with the edits. A row is not written if it already implies its new value in that tree. */
+    /** Returns the tree of the side branch with the edits. A row is not written if it already implies its new value in that tree. */
     Tree writeTo(Tree tree, UnaryOperator<V> impliedNow) {
         if (isEdited() && isLoaded && cells.values().stream().allMatch(cell -> cell.value == null)) {
             table.clear();

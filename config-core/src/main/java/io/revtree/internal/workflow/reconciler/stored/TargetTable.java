@@ -96,7 +96,7 @@ public final class TargetTable {
         return row == null ? null : PERMITS.get(row.getPermitValue());
     }
 
-    /** Returns the targets by path. Later edits do not show in this lazy stream. */
+    /** Returns the targets that are not applied, by path. Later edits do not show in this lazy stream. */
     public Stream<TargetState> all() {
         return rows.all().map(TargetTable::decode);
     }
@@ -146,7 +146,7 @@ public final class TargetTable {
     }
 
     /** Returns whether release 0.4 has freed a target from its waves. */
-    public boolean isExempt(String path) {
+    public boolean isFreedByRelease04(String path) {
         Pending row = rows.get(TargetKeys.key(path));
         return row != null && row.getStage().getExempt();
     }
@@ -223,7 +223,7 @@ public final class TargetTable {
         TargetState.Trouble trouble = state.trouble();
         Pending.Builder row = Pending.newBuilder()
                 .setPath(TargetKeys.longPath(state.path()))
-                .setWaits(state.waits())
+                .setWaits(state.isStuck())
                 .setDrifted(state.isDrifted() || state.isDisputed())
                 .setDisputed(state.isDisputed())
                 .setNextTry(state.call() instanceof CallState.BackingOff pause ? pause.until() : 0)

@@ -122,12 +122,12 @@ class TargetTableTest {
 
         PATHS.forEach(path -> table.put(due(path), false));
         assertThat(PATHS).filteredOn(path -> table.isUncalledIn(7, path)).containsExactly("/hosts/a");
-        assertThat(PATHS).filteredOn(table::isExempt).containsExactly("/hosts/b");
+        assertThat(PATHS).filteredOn(table::isFreedByRelease04).containsExactly("/hosts/b");
 
         isOfRelease04.set(false);
         table.put(due("/hosts/a"), false);
         table.put(TargetState.applied("/hosts/b"), true);
-        assertThat(PATHS).noneMatch(path -> table.isUncalledIn(7, path) || table.isExempt(path));
+        assertThat(PATHS).noneMatch(path -> table.isUncalledIn(7, path) || table.isFreedByRelease04(path));
     }
 
     private static List<List<@Nullable TargetState>> changes(@Nullable TargetTable earlier, TargetTable later) {
