@@ -70,7 +70,8 @@ final class OpenCalls {
                 slow += call.isFresh() ? 0 : 1;
             }
         }
-        return new Slots(Math.min(limits.concurrency() - running, CALLS_MAX - all), limits.retriesMax() - slow);
+        return new Slots(
+                Math.min(limits.concurrency() - running, CALLS_MAX - all), limits.concurrentRetriesMax() - slow);
     }
 
     /** Lets the watchdog look at new calls, or at a lease that has changed. */

@@ -140,7 +140,7 @@ final class AgentSchedule {
             return 0;
         }
         return priority == Priority.RETRY
-                ? limits.retriesMax()
+                ? limits.concurrentRetriesMax()
                         - (int) open.values().stream()
                                 .filter(LedgerSnapshot.Entry::hasFailed)
                                 .count()

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The field by which a driver finds the device of a target, in one state of the tree. A device is the hash of its text. Immutable. */
+/**
+ * The field by which a driver finds the device of a target, in one state of the tree. A device is named by the hash of the field's value.
+ * Immutable.
+ */
 public final class IdentityField {
 
     private static final int HASH_BYTES = 16;
@@ -30,7 +33,7 @@ public final class IdentityField {
         this.types = ValueTypes.of(state.schema());
     }
 
-    /** Throws {@link InvalidPathException} if the targets lack a field, or it cannot be an identity. */
+    /** Throws {@link InvalidPathException} if the targets lack the field, or it cannot be an identity. */
     public static void check(String name, TargetPattern pattern, TreeSchema schema) {
         List<NestedValue> unused = pattern.scalars(name, schema, "identify a device");
     }

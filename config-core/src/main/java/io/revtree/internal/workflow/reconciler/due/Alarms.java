@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The raising of one alarm for each halt and each brake. A halt can end within a moment, by the rollback that it causes, so the transaction in
- * which it begins must raise its alarm. Not thread-safe.
+ * The raising of one alarm for each condition that needs an operator: a halt, a brake, a dispute, or waves without an order. A halt can end
+ * within a moment, by the rollback that it causes, so the transaction in which it begins must raise its alarm. Not thread-safe.
  */
 public final class Alarms {
 

@@ -87,13 +87,13 @@ public final class Timeline {
         return first.sequence();
     }
 
-    /** Returns the commits after a sequence that roll others back and can still be read, oldest first. */
+    /** Returns the rollbacks after a sequence that have changed the tree, the oldest first. Only the newest commits are searched. */
     public List<CommitStep> rollbackStepsAfter(long sequence) {
         return rollbackSteps.computeIfAbsent(
                 searchedAfter(sequence), after -> stepsAfter(after, commit -> commit.rollsBack() > 0));
     }
 
-    /** Returns the commits after a sequence that roll others back, by the sequences of those others. */
+    /** Returns the rollbacks after a sequence, each under the sequence of the commit that it rolls back. Only the newest commits are searched. */
     public Map<Long, CommitObject> rollbacksAfter(long sequence) {
         Map<Long, CommitObject> found = new HashMap<>();
         commitsAfter(searchedAfter(sequence), commit -> commit.rollsBack() > 0)

@@ -113,8 +113,7 @@ public final class AgentEdit {
     }
 
     /**
-     * LedgerRecords the end of a call, and returns whether the records have it so. The report for an older call never counts, and that call may
-     * have overwritten a newer state.
+     * Records the end of a call, and returns whether the records now have that ending.
      *
      * @param call its input, with the reads; null if it is not open, or cannot be read any more
      * @param isOfDevice false for a failure that must not engage the brake

@@ -43,8 +43,7 @@ import org.jspecify.annotations.Nullable;
  * reads. Thread-safe.
  *
  * <p>Two schemas meet here. The records and their digests use the <em>stored</em> schema of the commit. The driver gets messages and paths in
- * the schema of this <em>program</em>, the JVM that it was compiled into, which may be older or newer. Methods with "program" in their names
- * translate.
+ * the schema of this <em>program</em>, with which it was compiled, and which may be older or newer.
  */
 public final class Assignment {
 
@@ -54,7 +53,7 @@ public final class Assignment {
     /**
      * The number of a call, and what is known before it.
      *
-     * @param number the number for fencing; 0 for an observation
+     * @param number a number that grows from call to call, so that a device can reject an older one; 0 for a search for drift
      * @param count the number of calls for the present state, with this one; 0 for an observation
      * @param isCertain whether the device is known to have the applied state
      * @param isNative whether the nodes are to be given in the native form, as {@code --native} asks
@@ -140,7 +139,7 @@ public final class Assignment {
     }
 
     /**
-     * Reads the target, which must precede a success.
+     * Reads the target, and keeps its content for the record of a success.
      *
      * @param revealed gets each plain secret; null to leave them sealed
      * @return the node with everything below it; null for a removed target
@@ -187,7 +186,7 @@ public final class Assignment {
         return new DetachedNode(programTree(), programPath(), known).read(revealer(revealed, true));
     }
 
-    /** Returns the tree at the commit, whose reads are not recorded by themselves. */
+    /** Returns the tree at the commit, whose reads the caller has to {@link #record}. */
     public ConfigView view(@Nullable Consumer<ByteString> revealed) {
         return context.views().of(state.commit(), programTree(), revealer(revealed, false));
     }

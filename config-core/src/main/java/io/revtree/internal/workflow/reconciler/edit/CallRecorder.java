@@ -12,6 +12,7 @@ import io.revtree.internal.workflow.reconciler.state.CallState;
 import io.revtree.internal.workflow.reconciler.state.TargetEvent;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.state.Transitions;
+import io.revtree.internal.workflow.reconciler.stored.AdditionLog;
 import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.internal.workflow.records.RecordIds;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The recording of the beginning and the end of calls. It gathers the facts for the events of {@link Transitions}, and carries out their
- * effects. The end of a call counts only while the records have that call as running. Not thread-safe.
+ * effects. A success or a failure counts only while the records have that call as running. Not thread-safe.
  */
 public final class CallRecorder {
 
@@ -96,25 +97,31 @@ public final class CallRecorder {
         ByteString commit = call.isRemoved()
                 ? ByteString.EMPTY
                 : RecordIds.bytes(head.commit().id());
-        var running =
-                new CallState.Running(number, records.counter().lease(), timeouts.apply(call), commit, fetched, false);
+        var running = new CallState.Running(
+                number, records.counter().lease(), timeouts.apply(call), commit, fetched, /* isRepeated= */ false);
         apply(old, new TargetEvent.Began(running, call.isRemoved(), wipes(call)), () -> {});
         targets.rollouts().ifPresent(sync -> sync.began(old));
         return call;
     }
 
-    /** Returns whether a device surely has the applied state as its driver gets it. It still has the values that a migration has dropped. */
+    /** Returns whether a device surely has the applied state as its driver gets it now. */
     private boolean hasAppliedState(TargetState target, CallResult.AppliedState applied) {
+        // The driver gets that state without the values that a migration has dropped, although the device still has
+        // them.
         return !target.device().isUncertain()
                 && !applied.isConverted()
-                && head.converted(target.path(), applied.content()).size()
-                        == applied.content().size();
+                && !hasDroppedValues(target.path(), applied.content());
+    }
+
+    private boolean hasDroppedValues(String path, ByteString content) {
+        return head.converted(path, content).size() != content.size();
     }
 
     /** Returns a state without its running call, whose end will never be recorded. */
     TargetState withoutLostCall(TargetState old) {
         return old.call() instanceof CallState.Running open
-                ? old.after(new TargetEvent.Lost(comparison.contentAt(open.commit(), old.path()), true))
+                ? old.after(
+                        new TargetEvent.Lost(comparison.contentAt(open.commit(), old.path()), /* isOvertaken= */ true))
                 : old;
     }
 
@@ -137,7 +144,7 @@ public final class CallRecorder {
     private CallResult success(Assignment call) {
         CallResult result = result(call)
                 .with(new CallResult.AppliedState(
-                        call.content(), RecordIds.bytes(call.state().commit().id()), now, false));
+                        call.content(), RecordIds.bytes(call.state().commit().id()), now, /* isConverted= */ false));
         return hasOtherSchema(call)
                 ? resealer.withCopySealed(
                         call.path(), result, call.state().era(), head.isSameFor(call.path(), result.input()))
@@ -167,7 +174,7 @@ public final class CallRecorder {
                 isOfDevice);
         apply(old, failure, () -> records.results().put(path, result, firstAfter(call)));
         targets.rollouts()
-                .ifPresent(sync -> sync.ended(path, backoff == null ? OfDevice.CALL_REFUSED : OfDevice.STALE));
+                .ifPresent(sync -> sync.ended(path, backoff == null ? OfDevice.CALL_REFUSED : OfDevice.NEEDS_CALL));
     }
 
     /** Records that a call has not reached its device. The call must be one that {@link Assignment#mayBeAbsent}. */
@@ -192,16 +199,22 @@ public final class CallRecorder {
         }
     }
 
-    /** Makes the target of a call due again whose result does not count, since it may have overwritten what a later call applied. */
+    /**
+     * Records that the result of a call does not count, as after the loss of the lease. The call may have changed the device at any time, even
+     * after a later call, so its target is due again.
+     */
     public void abandoned(Assignment call) {
-        if (runningFor(call) == null) {
-            targets.identities().ifPresent(rules -> rules.calledLate(call.path(), call.states()));
-        }
-        TargetState row = targets.state(call.path());
-        if (runningFor(call) != null) {
+        TargetState row = runningFor(call);
+        if (row != null) {
             row = row.after(loss(row, call));
-        } else if (repeatAtNewPath(call) && !head.has(call.path())) {
-            return; // a further removal would wipe the device
+        } else {
+            // The ledger has gone on without this call, so its device may belong to another path by now.
+            targets.identities().ifPresent(rules -> rules.calledLate(call.path(), call.states()));
+            row = targets.state(call.path());
+            boolean hasMoved = repeatAtNewPath(call);
+            if (hasMoved && !head.has(call.path())) {
+                return; // a call for the old path would be a removal, and wipe the device
+            }
         }
         records.put(row.after(new TargetEvent.StateUnknown(firstAfter(call))).after(new TargetEvent.Retried()));
     }
@@ -220,27 +233,32 @@ public final class CallRecorder {
     /** Stores the state after an event, and carries out its effects. */
     private void apply(TargetState old, TargetEvent event, Runnable recordResult) {
         Transitions.Transition next = Transitions.next(old, event);
-        String destination = old.move().to();
         for (Transitions.Effect effect : next.effects()) {
             switch (effect) {
                 case RECORD_RESULT -> recordResult.run();
                 case NOTE_ADDITION -> records.additions().noteFirstCall(old);
-                case REPEAT_ADDITIONS -> {
-                    if (old.node().left() > 0) {
-                        records.additions().addedSince(old.node().left()).forEach(targets::repeat);
-                    }
-                }
-                case REPEAT_DESTINATION -> targets.repeat(destination);
-                case RECALL_DESTINATION -> {
-                    if (targets.repeat(destination)) {
-                        TargetState due = records.state(destination);
-                        records.put(due.after(new TargetEvent.MovedFrom(
-                                old.path(), due.node().added(), due.since(), due.sinceTime())));
-                    }
-                }
+                case REPEAT_ADDITIONS -> repeatLaterAdditions(old);
+                case REPEAT_DESTINATION -> targets.repeat(old.move().to());
+                case HOLD_DESTINATION -> holdDestination(old);
             }
         }
         records.put(next.state());
+    }
+
+    /** A removal may have wiped the device of any target that was added after its node had left; see {@link AdditionLog}. */
+    private void repeatLaterAdditions(TargetState removed) {
+        if (removed.node().leftAt() > 0) {
+            records.additions().addedSince(removed.node().leftAt()).forEach(targets::repeat);
+        }
+    }
+
+    /** If the destination of a move has had its call already, it needs another one, which must wait for the removal at the source. */
+    private void holdDestination(TargetState source) {
+        if (targets.repeat(source.move().to())) {
+            TargetState due = records.state(source.move().to());
+            records.put(due.after(
+                    new TargetEvent.MovedFrom(source.path(), due.node().added(), due.since(), due.sinceTime())));
+        }
     }
 
     // The facts of a call
@@ -251,7 +269,7 @@ public final class CallRecorder {
         return row.isRunning(call.attempt().number()) ? row : null;
     }
 
-    /** Returns whether a call may wipe a device that another target has too. The device of an agent belongs to one path. */
+    /** Returns whether a call is a removal that wipes its device, which another target might name too. Agents never share a device. */
     private boolean wipes(Assignment call) {
         return !records.hasAgents() && call.isRemoved() && call.destination().isEmpty();
     }
@@ -261,10 +279,15 @@ public final class CallRecorder {
                 ? resealer.sealed(call.path(), call.content(), call.state().era())
                 : call.content();
         return new TargetEvent.Lost(
-                state, records.additions().hasBegunSince(old.node().left()));
+                state, records.additions().hasBegunSince(old.node().leftAt()));
     }
 
-    /** @param lowest see {@link HeadComparison#difference} */
+    /**
+     * Returns the facts of a call that has ended.
+     *
+     * @param isSame whether the head has its input
+     * @param lowest the first commit that can differ from that input; 0 if it is unknown, or if the target stays due since the same commit
+     */
     private TargetEvent.Ending ending(Assignment call, TargetInput input, boolean isSame, long lowest) {
         return new TargetEvent.Ending(
                 call.isRemoved(),

@@ -19,7 +19,7 @@ public final class CopiedLedger {
     public static void mark(LedgerRecords records, long now) {
         records.pause().pause(PauseState.Reason.COPY);
         if (records.hasWaves()) {
-            records.discardPendingChanges();
+            records.restartChangeSearch();
             LedgerCursor cursor = records.position().cursor();
             Planner planner = new Planner(
                     records.rollouts(),

@@ -198,7 +198,7 @@ final class HeadComparison {
         }
         TargetState source =
                 row.move().from().isEmpty() ? null : records.pending(row.move().from());
-        return source == null || source.node().left() <= cursor.sequence();
+        return source == null || source.node().leftAt() <= cursor.sequence();
     }
 
     /** Returns the path at the head of a target of an earlier commit, or {@link MoveHistory#GONE}. */

@@ -37,7 +37,7 @@ public final class StatementEdit {
     }
 
     /**
-     * LedgerRecords a finding, unless a call has overtaken it.
+     * Records a finding, unless a call has overtaken it.
      *
      * @param served returns all targets of the agent. It names only one call, so an unknown one puts all of them in doubt
      */

@@ -66,7 +66,7 @@ public final class LedgerWorkflow implements Workflow {
                     return false;
                 }
                 if (Ledger.lease(repository, name).read() == null) {
-                    // LedgerRecords without a lease are a copy, which counts as paused before any instance stores that.
+                    // Records without a lease are a copy, which counts as paused before any instance stores that.
                     records.pause().pause(PauseState.Reason.COPY);
                 }
                 MigrationCheck.of(repository, branch, head, tree, schema).admit(name, records);

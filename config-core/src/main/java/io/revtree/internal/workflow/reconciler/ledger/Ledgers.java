@@ -100,7 +100,7 @@ public final class Ledgers {
         return stored != null && stored.hasAgents() ? LedgerSubject.of(stored).agentsSince() : repository.now();
     }
 
-    /** Returns the ledger of a reconciler that the servers run; null if there is no such reconciler. */
+    /** Returns the ledger of a reconciler that the servers run, as {@link #toEdit} does; null if there is no such reconciler. */
     public @Nullable Ledger forAgents(String name) {
         try {
             return reader(name).ledger().subject().hasAgents() ? toEdit(name) : null;
@@ -179,7 +179,7 @@ public final class Ledgers {
         readers.remove(name);
     }
 
-    /** Returns the last alarms of a reconciler, the oldest first. */
+    /** Raises any missing alarms of a reconciler, and returns its last ones, the oldest first. */
     public List<Alarm> alarms(String name) {
         SideBranch<LedgerRecords> side = reader(name).side();
         // Release 0.3 pauses without an alarm. Every commit raises the missing alarms, so one without edits is enough.

@@ -6,7 +6,7 @@ import java.util.List;
  * The record of a call with which a target has not passed. The target keeps it until it passes. Immutable.
  *
  * @param changes those that its device may have received
- * @param wave the number of the last wave at that time
+ * @param wave the number of the last wave when the call ended
  */
 public record Failure(Cause cause, Handling handling, List<Change> changes, long wave) {
 
@@ -15,7 +15,7 @@ public record Failure(Cause cause, Handling handling, List<Change> changes, long
         /** The call got no verdict, as when a commit changed the target during its soak. */
         INTERRUPTED,
         REFUSED,
-        /** The time of the wave ended while the target was failing, drifted or silent. It may yet return. */
+        /** The time of the wave ended while the target was failing, drifted or silent. Its device may yet answer. */
         TIMED_OUT,
         CHECK_FAILED,
         /** The device has not recovered from a value that the tree has withdrawn; see {@link RecoveryHolds}. */
@@ -26,7 +26,7 @@ public record Failure(Cause cause, Handling handling, List<Change> changes, long
     public enum Handling {
         /** No healthy target gets the changes that this one has failed with and still has pending. */
         BLOCKING,
-        /** The same, but a commit has tried to mend this target, so its own halt lets it have the next call. */
+        /** As {@link #BLOCKING}, but a commit has tried to mend this target, so its own halt does not hold it. */
         CORRECTED,
         /** The failure holds nobody, and counts against {@code --tolerate}. */
         TOLERATED,

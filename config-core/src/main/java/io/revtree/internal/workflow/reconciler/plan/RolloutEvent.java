@@ -21,9 +21,9 @@ public sealed interface RolloutEvent {
         /** The call has not reached the device. */
         CALL_UNREACHED,
         /** The device lacks the wanted input, and no call is running. */
-        STALE,
+        NEEDS_CALL,
         /** The device has the wanted input, so no call will follow. */
-        CURRENT,
+        UP_TO_DATE,
         PROBE_ANSWERED,
         /** The agent has undone its last call, even if that has passed. */
         FELL_BACK

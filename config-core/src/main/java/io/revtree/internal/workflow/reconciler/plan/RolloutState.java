@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole state of a reconciler's roll-outs: targets, halts, roll-outs and passes. Other packages only read it. Each edit here keeps the
- * counters in step, and notes whether the next wave must be chosen again or the halts reviewed, since both read all targets. Only reads are
- * thread-safe.
+ * The whole state of a reconciler's roll-outs: targets, halts, roll-outs and passes. Other packages only read it, or
+ * {@linkplain #discardChoice ask for a new choice}. Each edit here keeps the counters in step, and notes whether the next wave must be chosen
+ * again or the halts reviewed, since both read all targets. Only reads are thread-safe.
  */
 public final class RolloutState {
 
@@ -176,7 +176,7 @@ public final class RolloutState {
 
     // Targets
 
-    /** Applies an event to a target that has no pass as its consequence. */
+    /** Applies an event that cannot make its target pass. */
     void apply(String path, RolloutEvent event) {
         apply(path, event, (target, changes) -> {
             throw new IllegalArgumentException(event + " passes " + path);
@@ -258,7 +258,7 @@ public final class RolloutState {
                         halt.changes().containsKey(change.id()) || halt.places().contains(change.place()));
     }
 
-    /** Returns the paths of the targets that have failed since the last call. */
+    /** Returns the paths of the targets whose new failures have not been judged yet, and forgets them. */
     List<String> takeUnjudged() {
         List<String> taken = List.copyOf(unjudged);
         unjudged.clear();
@@ -347,7 +347,7 @@ public final class RolloutState {
         rollouts.remove(number);
     }
 
-    /** Replaces the errors of checks, and removes the rings from the tallies. */
+    /** Replaces the errors of checks, and removes the rings from the tallies. Both may quote values of the tree. */
     void redact(String replacement) {
         halts().stream()
                 .filter(halt -> !halt.error().isEmpty())

@@ -52,6 +52,7 @@ public record RolloutTarget(
         return failure != null || awaitsVerdict();
     }
 
+    /** Returns whether it has a failure that holds nobody, which is tolerated or accepted. */
     public boolean isTolerated() {
         return failure != null && failure.holdsNobody();
     }

@@ -74,7 +74,10 @@ final class StageTransitions {
         } else if (event instanceof RolloutEvent.OfWave decision) {
             return onWave(decision);
         } else if (event instanceof RolloutEvent.OfAdmin request) {
-            return to(request == RolloutEvent.OfAdmin.FREED ? freed(old) : null);
+            return switch (request) {
+                case FREED -> to(freed(old));
+                case GIVEN_UP -> to(null);
+            };
         } else if (event instanceof RolloutEvent.Changed changed) {
             return to(changed(old.with(changed.pending()), changed.isCorrection()));
         } else if (event instanceof RolloutEvent.PresenceKnown known) {
@@ -98,31 +101,49 @@ final class StageTransitions {
 
     // Commits
 
+    /** @param next the old target with its new pending changes */
     private @Nullable RolloutTarget changed(RolloutTarget next, boolean isCorrection) {
         if (next.changes().isEmpty() && !old.isExposed()) {
-            return null;
+            return null; // the changes were reverted before the device got any
         }
-        // A target needs no wave to get back values that it has passed, and a freed one stays free until it gains a
+        // A target needs no wave to get back values that it has passed, and a free one stays free until it gains a
         // change.
         if (next.changes().stream().allMatch(Change::isRestored) || (old.isFree() && next.hasOnly(old.changes()))) {
             return freed(next);
         }
-        if (next.hasAll(old.changes()) && next.hasOnly(old.changes())) {
+        boolean hasSameChanges = next.hasAll(old.changes()) && next.hasOnly(old.changes());
+        if (hasSameChanges) {
             return next;
         }
-        // A tolerated device may fail with any value, so no correction brings it back into the waves before a call
-        // succeeds.
-        boolean isCorrected = (isCorrection || !next.hasAll(next.failedWith())) && !next.isTolerated();
-        RolloutTarget edited = isCorrected ? handled(next, Handling.CORRECTED) : next;
-        if (!old.isFree()) {
-            return edited.at(stage instanceof Admitted ? HELD : stage.with(RetryPermit.NONE));
+        RolloutTarget edited = withCorrectionNoted(next, isCorrection);
+        if (old.isFree()) {
+            return noLongerFree(edited);
         }
-        // If a reverted value is committed again before its device has recovered, that device is the canary again.
-        return (old.hasAll(edited.unresolved()) ? edited : handled(edited, Handling.BLOCKING))
+        // An admission or a retry permit was given for the old changes. A running call goes on, and is judged by what
+        // it has sent.
+        return edited.at(stage instanceof Admitted ? HELD : stage.with(RetryPermit.NONE));
+    }
+
+    /**
+     * A commit corrects a failed target if it takes away a change that the target has failed with, or if it edits only failed targets. A
+     * tolerated failure stays as it is: that device may simply be broken, so no wave should depend on it before a call has succeeded.
+     */
+    private static RolloutTarget withCorrectionNoted(RolloutTarget next, boolean isCorrection) {
+        boolean isCorrected = (isCorrection || !next.hasAll(next.failedWith())) && !next.isTolerated();
+        return isCorrected ? handled(next, Handling.CORRECTED) : next;
+    }
+
+    /**
+     * A free target has gained a change, and needs a wave again. Suppose it has failed with {@code mtu=90}, was freed by the revert, and 90 is
+     * committed again before the revert has reached it. It is then the blocker of that value again.
+     */
+    private RolloutTarget noLongerFree(RolloutTarget next) {
+        boolean regainsFailedChange = !old.hasAll(next.unresolved());
+        return (regainsFailedChange ? handled(next, Handling.BLOCKING) : next)
                 .at(stage instanceof FreeCalled ? new Retrying(stage.sent(), RetryPermit.NONE) : HELD);
     }
 
-    /** A roll-out ends when only free targets are left, so their changes must not refer to it. */
+    /** A roll-out ends when only free targets are left, so their changes get the number 0 instead of its own. */
     private RolloutTarget freed(RolloutTarget target) {
         return target.isFree()
                 ? target
@@ -153,8 +174,8 @@ final class StageTransitions {
             case CALL_SUCCEEDED -> succeeded();
             case CALL_REFUSED -> refused();
             case CALL_UNREACHED -> unreached();
-            case STALE -> stale();
-            case CURRENT -> current();
+            case NEEDS_CALL -> needsCall();
+            case UP_TO_DATE -> upToDate();
             case PROBE_ANSWERED -> to(stage instanceof Probing ? old.at(new Applied(stage.sent())) : old);
             case FELL_BACK ->
                 old.isFree() ? to(old) : failed(Cause.REFUSED, old.awaitsVerdict() ? stage.sent() : old.changes());
@@ -198,26 +219,31 @@ final class StageTransitions {
         return to(stage instanceof FreeCalled ? old.at(new Free()) : old);
     }
 
-    private Transition stale() {
+    /** The device needs a call. If it has had one, that has failed for now, or the device has drifted, or a commit has come since. */
+    private Transition needsCall() {
         if (stage instanceof Called || stage.isApplied()) {
-            return to(staleMember());
+            return to(memberNeedsCall());
         } else if (stage instanceof Retrying) {
             return old.isTolerated() || old.hasFailed(Cause.TIMED_OUT) ? retryEnded() : to(interrupted(old));
         }
         return to(stage instanceof FreeCalled ? failedWhileFree(Cause.TIMED_OUT) : old);
     }
 
-    /** A member may be called again with the same changes or fewer. A further change needs a wave of its own. */
-    private RolloutTarget staleMember() {
+    /** A member needs another call. It may have that in this wave if the call brings the same changes, or fewer. */
+    private RolloutTarget memberNeedsCall() {
         if (!old.hasOnly(stage.sent())) {
+            // A further change needs a wave of its own. An applied member can still pass this wave first, but a failing
+            // one cannot.
             return stage instanceof Called ? interrupted(old) : old;
         }
+        // If a sent change was withdrawn, the member begins again with the rest.
         return old.hasAll(stage.sent())
                 ? old.at(new Called(stage.sent()))
                 : interrupted(old).inWave(wave, new Admitted());
     }
 
-    private Transition current() {
+    /** The device needs no call, as if one had succeeded. */
+    private Transition upToDate() {
         if (stage instanceof Admitted || stage instanceof Called) {
             return to(old.at(new Applied(old.changes())));
         } else if (old.isFree()) {
@@ -244,14 +270,14 @@ final class StageTransitions {
                 old.hasFailed(Cause.TIMED_OUT) ? Effect.END_HALTS : Effect.NONE);
     }
 
-    /** Ends a retry that has shown nothing. The target keeps its permit, and another one may use its slot. */
+    /** Ends a retry after which the device is as absent or as broken as before. The target keeps its permit, and another one may use its slot. */
     private Transition retryEnded() {
         return to(
                 old.at(new Waiting(stage.retryPermit())),
                 stage.retryPermit() == RetryPermit.NEEDS_SLOT ? Effect.RELEASE_RETRY_SLOT : Effect.NONE);
     }
 
-    /** If the revert of a change fails, that change may be the cause, so the failure keeps naming it. */
+    /** A free call has failed, which holds nobody. If it has brought a revert, the reverted change may be the cause, and stays on record. */
     private RolloutTarget failedWhileFree(Cause cause) {
         if (!old.withdrawnBeforeVerdict().isEmpty()) {
             return handled(old, Handling.ACCEPTED).at(new Free());

@@ -18,7 +18,7 @@ final class SimilarErrors {
 
     private static final String MASK = "\0";
 
-    /** Each alternative begins only where a word begins, and has bounded repetitions of groups. */
+    /** The addresses of devices. To keep the cost linear, a match begins only where a word begins, and repetitions are bounded. */
     private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.-])(?:"
             + "\\d{1,3}(?:\\.\\d{1,3}){3}" // IPv4
             + "|(?:\\p{XDigit}{0,4}:){2,7}\\p{XDigit}{1,4}(?!\\w)]?" // IPv6, MAC, or the time of day
@@ -54,7 +54,7 @@ final class SimilarErrors {
         return groups.values();
     }
 
-    /** Returns an error without all keys of its path, without only the last one, and with all of them.  */
+    /** Returns up to three forms of an error: with all keys of its path masked, with only the last one masked, and unmasked.  */
     private static List<String> forms(String plain, String path) {
         List<String> segments = ConfigPath.parse(path).segments();
         List<String> last = segments.subList(Math.max(0, segments.size() - 1), segments.size());
@@ -77,6 +77,7 @@ final class SimilarErrors {
         return MASKED_HOST.matcher(text).replaceAll(MASK);
     }
 
+    /** Masks a word. The exit code of a driver stays, even if it equals the key of the target. */
     private static String withoutWord(String text, String word) {
         return word.isEmpty() || !text.toLowerCase(Locale.ROOT).contains(word.toLowerCase(Locale.ROOT))
                 ? text

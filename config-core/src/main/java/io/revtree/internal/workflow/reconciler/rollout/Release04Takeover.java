@@ -21,7 +21,7 @@ record Release04Takeover(LedgerRecords records, RolloutSync sync) {
                 .map(TargetState::path)
                 .filter(records.targets()::isFreedByRelease04)
                 .toList();
-        records.discardPendingChanges();
+        records.restartChangeSearch();
 
         // 2. Compute the pending changes. Those of the called targets come first, since the search would take an
         //    applied one as passed.
@@ -42,7 +42,7 @@ record Release04Takeover(LedgerRecords records, RolloutSync sync) {
 
     /**
      * A target that was called in the present wave has not passed its changes, even if it is applied. It becomes a blocker, and so the
-     * canary, unless its failure was tolerated.
+     * canary, unless release 0.4 has tolerated its failure.
      */
     private void noteCall(Release04Rollouts.Open rollout, Release04Rollouts.Target target) {
         String path = target.path();

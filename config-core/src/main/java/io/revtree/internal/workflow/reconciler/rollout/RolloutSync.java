@@ -80,8 +80,11 @@ public final class RolloutSync {
     private void passed(RolloutTarget target, List<Change> changes) {
         rollbacks.notePass(target, changes);
         search.forgetExpectedReads(target);
-        if (records.targets().permit(target.path()) != null || !target.changes().equals(changes)) {
-            records.markEdited(target.path());
+        // A target that is still due, or has gained changes since its call, needs these computed from its new passed
+        // input.
+        boolean isDue = records.targets().permit(target.path()) != null;
+        if (isDue || !target.changes().equals(changes)) {
+            records.markForSync(target.path());
         }
     }
 
@@ -95,24 +98,25 @@ public final class RolloutSync {
         // A pass or a halt changes further targets, so this is repeated until nothing changes.
         Set<String> edited;
         do {
-            edited = records.takeEdited();
-            forEachMove(
+            edited = records.takeMarkedForSync();
+            forEachConnected(
                     head.readingAhead(List.copyOf(edited), records),
-                    move -> search(move, /* predictsReadsAgain= */ false));
+                    connected -> updateChanges(connected, /* predictsReadsAgain= */ false));
             planner.updateHalts();
+            // The planner may have moved further targets to another stage, which need other permits too.
             edited.addAll(records.rolloutTables().takeRestaged());
-            forEachMove(edited.stream(), this::grantPermits);
+            forEachConnected(edited.stream(), this::grantPermits);
         } while (!edited.isEmpty());
     }
 
     /** Calls an action for each target together with those that moves connect with it. Without a move, that is a list of one. */
-    private void forEachMove(Stream<String> paths, Consumer<List<TargetState>> action) {
+    private void forEachConnected(Stream<String> paths, Consumer<List<TargetState>> action) {
         Set<String> done = new HashSet<>();
         paths.forEach(path -> {
             if (!done.contains(path)) {
-                List<TargetState> move = PendingMoves.connected(records, path);
-                move.subList(1, move.size()).forEach(partner -> done.add(partner.path()));
-                action.accept(move);
+                List<TargetState> connected = PendingMoves.connected(records, path);
+                connected.subList(1, connected.size()).forEach(partner -> done.add(partner.path()));
+                action.accept(connected);
             }
         });
     }
@@ -123,11 +127,12 @@ public final class RolloutSync {
         planner.handle(path, new RolloutEvent.Changed(pending, false));
     }
 
-    private void search(List<TargetState> move, boolean predictsReadsAgain) {
-        String name = move.get(0).isPartOfMove()
-                ? Collections.min(move.stream().map(TargetState::path).toList())
+    private void updateChanges(List<TargetState> connected, boolean predictsReadsAgain) {
+        // The targets of a move are known to the planner by the lowest of their paths.
+        String name = connected.get(0).isPartOfMove()
+                ? Collections.min(connected.stream().map(TargetState::path).toList())
                 : "";
-        for (TargetState row : move) {
+        for (TargetState row : connected) {
             RolloutTarget old = state.target(row.path());
             PendingChanges pending = search.of(row, old, name, predictsReadsAgain);
             planner.handle(
@@ -164,7 +169,11 @@ public final class RolloutSync {
         }
     }
 
-    /** Computes the pending changes and the rings of all targets again. */
+    /**
+     * Computes the pending changes and the rings of all targets again.
+     *
+     * @param predictsReadsAgain whether to drop the {@link ExpectedReads} so far, which are otherwise kept until a target's node changes
+     */
     public void searchAll(boolean predictsReadsAgain) {
         records.changeSearch().setCoversAllTargets(true);
         search.checkRingField();
@@ -174,9 +183,9 @@ public final class RolloutSync {
                         state.targets().stream().map(RolloutTarget::path))
                 .distinct()
                 .toList();
-        forEachMove(head.readingAhead(paths, records), move -> {
-            search(move, predictsReadsAgain);
-            for (TargetState row : move) {
+        forEachConnected(head.readingAhead(paths, records), connected -> {
+            updateChanges(connected, predictsReadsAgain);
+            for (TargetState row : connected) {
                 RolloutTarget target = state.target(row.path());
                 if (target != null) {
                     setChanges(row.path(), target.pending().withRing(search.ring(row.path())));
@@ -195,11 +204,14 @@ public final class RolloutSync {
                 && !row.device().isUncertain()) {
             setChanges(row.path(), search.ofNewlyDue(row, digest, last));
             planner.handle(row.path(), new RolloutEvent.PresenceKnown(TargetPresence.of(records, row), false));
-            records.unmarkEdited(row.path());
+            records.markSynced(row.path());
         }
     }
 
-    /** Adds reads to the changes of the targets that were added before any call had succeeded, once a success has shown what the driver reads. */
+    /**
+     * Catches up on the predictions of reads. Those of a Java driver cannot be predicted until its first call has succeeded, so the targets
+     * of a new reconciler lack the changes of the nodes that they will read.
+     */
     void learnReads() {
         CallResult example = records.changeSearch().lacksExampleCall() ? search.exampleCall() : null;
         if (example != null) {
@@ -208,13 +220,14 @@ public final class RolloutSync {
                 List<RolloutTarget> free =
                         state.targets().stream().filter(RolloutTarget::isFree).toList();
                 searchAll(/* predictsReadsAgain= */ true);
+                // The new changes would end the freedom that an admin has given.
                 free.forEach(target -> planner.handle(target.path(), RolloutEvent.OfAdmin.FREED));
                 update();
             }
         }
     }
 
-    /** Makes all changes of a target from a commit on pending again, although its calls have brought them. */
+    /** Makes the changes of the commit {@code since} and of later ones pending again, although calls have brought them to the target. */
     void markPendingSince(String path, long since) {
         setChanges(path, search.since(since, search.inputBefore(since, path), records.state(path)));
     }
@@ -225,7 +238,10 @@ public final class RolloutSync {
         setChanges(path, search.since(row.since(), InputPair.Passed.UNKNOWN, row));
     }
 
-    /** Translates the roll-outs across a change of the schema. */
+    /**
+     * Translates the roll-outs across a change of the schema. The stored inputs come first, or the search would take resealed secrets for new
+     * changes. All targets are searched afterwards, since the schema may have changed their rings or what they inherit.
+     */
     public void reseal(Resealer resealer, LedgerCursor earlier) {
         state.targets().forEach(target -> setChanges(target.path(), search.resealed(target, resealer, earlier)));
         update();
@@ -241,18 +257,19 @@ public final class RolloutSync {
      * The paths of a move all get the weakest of their permits, since the first call lets all others follow. A running call keeps its own
      * permit, by which the wave waits for it.
      */
-    private void grantPermits(List<TargetState> move) {
+    private void grantPermits(List<TargetState> connected) {
         CallPermit weakest = CallPermit.FREE;
-        for (TargetState row : move) {
+        for (TargetState row : connected) {
             reportDevice(row);
             RolloutTarget target = state.target(row.path());
             if (target != null && permit(target.stage()).compareTo(weakest) < 0) {
                 weakest = permit(target.stage());
             }
         }
-        for (TargetState row : move) {
+        for (TargetState row : connected) {
             RolloutTarget target = state.target(row.path());
             CallPermit permit = target == null ? CallPermit.HELD : row.isRunning() ? permit(target.stage()) : weakest;
+            // The planner does not know a mere repetition, which keeps its permit unless a wave takes the target.
             if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !search.isRepetition(row))) {
                 // A wave must not wait for the end of a backoff, or for a target that only a retry would call.
                 boolean needsRetry =
@@ -267,9 +284,9 @@ public final class RolloutSync {
         boolean isFailing = row.hasError() && row.trouble().attempts() > 0;
         planner.handle(row.path(), new RolloutEvent.PresenceKnown(TargetPresence.of(records, row), isFailing));
         if (row.isApplied()) {
-            planner.handle(row.path(), OfDevice.CURRENT);
+            planner.handle(row.path(), OfDevice.UP_TO_DATE);
         } else if (!row.isRunning() && !(row.call() instanceof CallState.Refused)) {
-            planner.handle(row.path(), OfDevice.STALE);
+            planner.handle(row.path(), OfDevice.NEEDS_CALL);
         }
     }
 
@@ -294,11 +311,11 @@ public final class RolloutSync {
 
     // Calls
 
-    /** Notes that the call of a target begins. */
+    /** Notes that the call of a target begins. That changes neither its pending changes nor its permit, so {@link #update} may skip it. */
     public void began(TargetState row) {
         if (row.permit() != CallPermit.REPEATED) {
             planner.handle(row.path(), OfDevice.CALL_BEGAN);
-            records.unmarkEdited(row.path());
+            records.markSynced(row.path());
         }
     }
 
@@ -309,12 +326,13 @@ public final class RolloutSync {
                 && old.awaitsVerdict()
                 && !old.isFree()
                 && !old.pending().isPartOfMove()) {
-            search(PendingMoves.connected(records, path), /* predictsReadsAgain= */ false);
+            updateChanges(PendingMoves.connected(records, path), /* predictsReadsAgain= */ false);
             if (!old.equals(state.target(path))) {
                 planner.handle(path, new RolloutEvent.AlsoSent(search.readByLastCall(path)));
             }
+            // The usual success leaves a target applied, which has no permit to update.
             if (old.stage() instanceof WaveStage.Called && records.pending(path) == null) {
-                records.unmarkEdited(path);
+                records.markSynced(path);
             }
         }
         if (old != null && old.isInWave()) {
@@ -323,7 +341,7 @@ public final class RolloutSync {
         planner.handle(path, outcome);
     }
 
-    /** Fails a target whose agent has undone its last call, which had brought the commits from one on. */
+    /** Fails a target whose agent has undone its last call, which had brought the commit {@code since} and later ones. */
     public void fellBack(String path, long since) {
         RolloutTarget old = state.target(path);
         if (old == null || !old.isExposed()) {

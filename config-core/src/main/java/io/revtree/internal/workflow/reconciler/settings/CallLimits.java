@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The limits and brakes of a reconciler's calls.
+ * The limits of a reconciler's calls, the settings of its brakes, and whether it collects garbage.
  *
  * @param callsPerSecond infinite for no limit
+ * @param failuresMax the number of failing targets at which the reconciler pauses
  */
 public record CallLimits(
         int concurrency,
@@ -30,8 +31,8 @@ public record CallLimits(
         return left.isNegative() ? Duration.ZERO : left.compareTo(backoffMax) > 0 ? backoffMax : left;
     }
 
-    /** Returns the slots for targets that have failed before. These are likely to hang, so they get at most half of all. */
-    public int retriesMax() {
+    /** Returns how many calls may run at once for targets that have failed before. These are likely to hang, so they get half, or one. */
+    public int concurrentRetriesMax() {
         return Math.max(1, concurrency / 2);
     }
 }

@@ -1,7 +1,7 @@
 package io.revtree.internal.workflow.reconciler.state;
 
 /**
- * The part that a path has in unfinished moves. A move from {@code /a} to {@code /b} takes a removal at {@code /a}, which tells the driver
+ * The role of a path in unfinished moves. A move from {@code /a} to {@code /b} takes a removal at {@code /a}, which tells the driver
  * the destination so that it spares the device, and then a call at {@code /b}.
  */
 public sealed interface MoveState {

@@ -34,10 +34,10 @@ public record TargetState(
     /**
      * The commits that removed or added the node. A removal may wipe the device of a node that was added later, so their order matters.
      *
-     * @param left the commit at which a node left the path, or an earlier one
+     * @param leftAt the commit at which a node left the path, or an earlier one
      * @param added the commit that added the node, here or before a move. If {@code since} is higher, that counts instead
      */
-    public record TreeNode(Existence existence, long left, long added) {}
+    public record TreeNode(Existence existence, long leftAt, long added) {}
 
     /**
      * The knowledge of the device.

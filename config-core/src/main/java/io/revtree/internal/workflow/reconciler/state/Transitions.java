@@ -55,8 +55,8 @@ public final class Transitions {
         REPEAT_ADDITIONS,
         /** The destination of the move may have been called already, and needs its call after this one. */
         REPEAT_DESTINATION,
-        /** The same, and it has to wait for this call. */
-        RECALL_DESTINATION
+        /** As {@link #REPEAT_DESTINATION}, at the beginning of the removal: the destination must also wait for its end. */
+        HOLD_DESTINATION
     }
 
     /** The answer of {@link #next}. */
@@ -93,7 +93,7 @@ public final class Transitions {
         sinceTime = state.sinceTime();
         rollback = state.rollback();
         existence = state.node().existence();
-        left = state.node().left();
+        left = state.node().leftAt();
         added = state.node().added();
         isUncertain = state.device().isUncertain();
         mayBeWiped = state.device().mayBeWiped();
@@ -236,7 +236,7 @@ public final class Transitions {
     private void began(Began began) {
         cause(Effect.NOTE_ADDITION, !old.hasResult() && !began.isRemoval());
         cause(Effect.REPEAT_ADDITIONS, mayBeWiped && !began.wipes()); // the removal is given up
-        cause(Effect.RECALL_DESTINATION, !move.to().isEmpty());
+        cause(Effect.HOLD_DESTINATION, !move.to().isEmpty());
         call = began.call();
         mayBeWiped = began.wipes();
         isUncertain = true;

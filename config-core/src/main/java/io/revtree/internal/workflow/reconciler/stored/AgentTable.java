@@ -19,18 +19,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about the agent of each target: its last sign of life, and its last call. A target without a row counts as present. Only reads
- * are thread-safe.
+ * The facts about the agent of each target: its last sign of life, and its last call. Only reads are thread-safe.
+ *
+ * <p>An agent asks a server for its next call, and the request stays open until there is one. An agent that has not asked for 90 seconds is
+ * absent, and so is that of a new target until its first request. Only a reconciler with a driver, or records of release 0.4, have targets
+ * without a row; these count as present.
  */
 public final class AgentTable {
 
+    private static final long NEVER = 0;
     private static final long ABSENCE_MICROS = TimeUnit.MICROSECONDS.convert(AgentSettings.ABSENCE);
 
     /**
      * The facts by which the statement of an agent is checked.
      *
-     * @param unrecordedUpTo the number up to which calls of the target may have left no result
-     * @param retriedAfter the highest number of a call at the last retry; 0 once an agent has reported a later call
+     * @param unrecordedUpTo the number up to which the target may have had calls without a recorded result, as when a call was lost
+     * @param retriedAfter the number of the ledger's last call when an operator retried the target; 0 once its agent has reported a later call
      * @param isLasting whether the last call went to an agent whose state lasts as long as its host
      * @param effects the {@link AgentStatement#effects} of that call; 0 if they are unknown
      */
@@ -64,12 +68,14 @@ public final class AgentTable {
 
     public Presence presence(String path) {
         Sighting row = row(path);
-        return row.getIsAbsent() ? Presence.ABSENT : row.getReturned() == 0 ? Presence.PRESENT : Presence.JUST_RETURNED;
+        return row.getIsAbsent()
+                ? Presence.ABSENT
+                : row.getReturned() == NEVER ? Presence.PRESENT : Presence.JUST_RETURNED;
     }
 
     public @Nullable Instant lastSeen(String path) {
         long seen = row(path).getSeen();
-        return seen == 0 ? null : CommitObject.instant(seen);
+        return seen == NEVER ? null : CommitObject.instant(seen);
     }
 
     public Stream<String> absent() {
@@ -83,7 +89,7 @@ public final class AgentTable {
                 .map(AgentTable::path);
     }
 
-    /** Passes on the targets that differ from an earlier table, each with the request that the servers must now record at once. */
+    /** Passes on the targets whose {@link AwaitedRequest} differs from that in an earlier table. */
     public void changesSince(@Nullable AgentTable earlier, BiConsumer<String, AwaitedRequest> changes) {
         rows.changesSince(earlier == null ? null : earlier.rows, (old, row) -> {
             if (awaited(old) != awaited(row)) {
@@ -99,15 +105,22 @@ public final class AgentTable {
         return row != null && row.getIsAbsent() ? AwaitedRequest.ANY_REQUEST : AwaitedRequest.NOTHING;
     }
 
-    /** Notes a request of an agent. Only a new one answers a health probe, since a dead host leaves its connection open. */
+    /**
+     * Notes a request of an agent, which ends its absence.
+     *
+     * @param isNew whether the request has just begun. One that has been open for a while does not answer a health probe, since a dead host
+     *     leaves its connection open
+     */
     public void seen(String path, long time, boolean isNew) {
         Sighting old = row(path);
         Sighting.Builder next = old.toBuilder().setSeen(Math.max(old.getSeen(), time));
-        if (isNew || !old.getIsSummoned()) {
-            // An agent that has been absent counts as just returned until it has kept asking for the time of an
-            // absence.
-            long returned = old.getIsAbsent() && old.getSeen() != 0 ? time : old.getReturned();
-            next.clearIsSummoned().clearIsAbsent().setReturned(time - returned >= ABSENCE_MICROS ? 0 : returned);
+        boolean isProbed = old.getIsSummoned();
+        if (isNew || !isProbed) {
+            // An agent that comes back, unlike one that asks for the first time, counts as just returned for 90
+            // seconds.
+            boolean comesBack = old.getIsAbsent() && old.getSeen() != NEVER;
+            long returned = comesBack ? time : old.getReturned();
+            next.clearIsSummoned().clearIsAbsent().setReturned(time - returned >= ABSENCE_MICROS ? NEVER : returned);
         }
         put(path, next);
     }
@@ -121,12 +134,12 @@ public final class AgentTable {
         put(path, row(path).toBuilder().setIsSummoned(true));
     }
 
-    /** Notes that the calls of a target up to a number may have left no result. */
+    /** Sets {@link CallFacts#unrecordedUpTo}. */
     public void noteUnrecordedCalls(String path, long number) {
         put(path, row(path).toBuilder().setUnrecorded(number));
     }
 
-    /** Notes the highest number of a call at a retry; 0 once that retry is done. */
+    /** Sets {@link CallFacts#retriedAfter}. */
     public void noteRetry(String path, long number) {
         put(path, row(path).toBuilder().setRetried(number));
     }
@@ -139,7 +152,7 @@ public final class AgentTable {
         }
     }
 
-    /** Lets the next call go to an agent that does less than that of the last one. */
+    /** Forgets whether the last call has written a file or run a program, so that the agent may now do less. */
     public void forgetEffects(String path) {
         noteFetch(path, row(path).getIsLasting(), 0);
     }

@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form in which the applied targets got their last calls. If an instance would give them more or another form, they are due again, although
- * no commit has changed them. Only reads are thread-safe.
+ * The options under which the targets got their last calls, which decide what a driver gets besides the content of the tree. Only reads are
+ * thread-safe.
+ *
+ * <p>Suppose a reconciler is restarted with {@code --read /settings}. No commit has changed a target, but no device has had these settings.
+ * {@code OutdatedCalls} sees that by comparing the new options with these, and makes the targets due.
  */
 public final class CallFormat {
 
@@ -28,7 +31,7 @@ public final class CallFormat {
         unseenFields = header.getUnseenList();
     }
 
-    /** Returns the reads that the calls have made; null for a driver in Java, and for one that only an earlier release has run. */
+    /** Returns the {@code --read} and {@code --refs} of the calls; null for a driver in Java, and for one that only an earlier release has run. */
     public @Nullable DeclaredReads reads() {
         return reads;
     }
@@ -37,7 +40,10 @@ public final class CallFormat {
         reads = made;
     }
 
-    /** Returns whether calls have the native form. This differs from the setting until an instance with the new setting works. */
+    /**
+     * Returns whether calls have the native form of {@code --native}. After that option is changed, this keeps its old value until an
+     * instance with the new one holds the lease.
+     */
     public boolean isNative() {
         return isNative;
     }
@@ -46,7 +52,10 @@ public final class CallFormat {
         isNative = isOn;
     }
 
-    /** Returns all {@link CallResult#unseenFields} that have not made their targets due yet, sorted. */
+    /**
+     * Returns the sorted fields that some call could not see, because its driver was compiled with an older schema. A field leaves this list
+     * when an instance that knows it has made those targets due.
+     */
     public List<String> unseenFields() {
         return unseenFields;
     }

@@ -44,14 +44,14 @@ public final class LedgerRecords {
     private final AdditionLog additions;
     private final DeviceClaims claims;
     private final AgentTable agents;
-    private final RolloutTables rollouts;
+    private final RolloutTables rolloutTables;
     private final ChangeSearchState changeSearch;
     private final WaveTimer waveTimer;
     private final PassReceipts receipts;
     private final Release04Rollouts release04;
 
     /** The targets whose pending changes and permits may be out of date. */
-    private Set<String> edited = new LinkedHashSet<>();
+    private Set<String> markedForSync = new LinkedHashSet<>();
 
     private LedgerRecords(Tree tree) {
         this.tree = tree;
@@ -67,8 +67,8 @@ public final class LedgerRecords {
         results = new ResultTable(tree, targets);
         additions = new AdditionLog(stored, this);
         claims = new DeviceClaims(tree, stored);
-        agents = new AgentTable(tree, this::markEdited);
-        rollouts = new RolloutTables(tree, stored, targets);
+        agents = new AgentTable(tree, this::markForSync);
+        rolloutTables = new RolloutTables(tree, stored, targets);
         changeSearch = new ChangeSearchState(stored.getStaging().getPlan());
         waveTimer = new WaveTimer(stored.getStaging().getPlan());
         receipts = new PassReceipts(tree);
@@ -140,11 +140,11 @@ public final class LedgerRecords {
     }
 
     public RolloutTables rolloutTables() {
-        return rollouts;
+        return rolloutTables;
     }
 
     public RolloutState rollouts() {
-        return rollouts.state();
+        return rolloutTables.state();
     }
 
     public ChangeSearchState changeSearch() {
@@ -200,14 +200,14 @@ public final class LedgerRecords {
         boolean hasOtherRings =
                 !release04.exist() && !next.waves().waveBy().equals(old.waves().waveBy());
         if (next.hasWaves() && (!old.hasWaves() || hasOtherRings)) {
-            discardPendingChanges();
+            restartChangeSearch();
         } else if (old.hasWaves() && !next.hasWaves()) {
             deleteRollouts();
         }
     }
 
-    /** Makes the next comparison compute the pending changes of all targets. Any roll-outs of release 0.4 are deleted. */
-    public void discardPendingChanges() {
+    /** Makes the next comparison compute the pending changes of all targets. These replace any roll-outs of release 0.4, which are deleted. */
+    public void restartChangeSearch() {
         release04.delete();
         changeSearch.setCoversAllTargets(false);
     }
@@ -215,7 +215,7 @@ public final class LedgerRecords {
     private void deleteRollouts() {
         release04.delete();
         changeSearch.setRingProblem("");
-        rollouts.clear();
+        rolloutTables.clear();
         receipts.clear();
         readers().forgetExpected();
         targets.all().forEach(target -> put(target.after(new TargetEvent.Permitted(CallPermit.HELD))));
@@ -240,19 +240,28 @@ public final class LedgerRecords {
     /** Stores the state of a target. If its result changes too, that must be stored first. */
     public void put(TargetState state) {
         String path = state.path();
+        // An applied target has no row, so its result matters only for its agent, and is otherwise not looked up.
         boolean hasResult = (hasAgents() || !state.isApplied()) && result(path) != null;
         TargetState old = targets.put(state, hasResult);
-        if (hasAgents() && !hasResult && state.isApplied()) {
-            agents.remove(path);
-        } else if (hasAgents() && !hasResult && !agents.has(path)) {
-            agents.markAbsent(path);
-            agents.noteUnrecordedCalls(path, counter.lastCall()); // the path may have been a target before
+        if (hasAgents() && !hasResult) {
+            trackAgent(state);
         }
-        markEdited(path);
+        markForSync(path);
         if (old != null && old.isPartOfMove()) {
             Stream.of(old.move().from(), old.move().to())
                     .filter(other -> !other.isEmpty())
-                    .forEach(this::markEdited);
+                    .forEach(this::markForSync);
+        }
+    }
+
+    /** A path without a result is either gone, or a new target, whose agent is absent until it asks. */
+    private void trackAgent(TargetState withoutResult) {
+        String path = withoutResult.path();
+        if (withoutResult.isApplied()) {
+            agents.remove(path);
+        } else if (!agents.has(path)) {
+            agents.markAbsent(path);
+            agents.noteUnrecordedCalls(path, counter.lastCall()); // the path may have been a target before
         }
     }
 
@@ -262,34 +271,35 @@ public final class LedgerRecords {
     }
 
     /** Notes that the claims, the pending changes and the permit of a target may be out of date. */
-    public void markEdited(String path) {
+    public void markForSync(String path) {
         if (settings.hasIdentity()) {
             claims.noteOutdated(path);
         }
         if (hasWaves()) {
-            edited.add(path);
+            markedForSync.add(path);
         }
     }
 
     /** Notes that the roll-outs are up to date with a target. */
-    public void unmarkEdited(String path) {
-        edited.remove(path);
+    public void markSynced(String path) {
+        markedForSync.remove(path);
     }
 
     /** Returns the targets that were marked since the last call; none without waves. */
-    public Set<String> takeEdited() {
-        Set<String> taken = edited;
-        edited = new LinkedHashSet<>();
+    public Set<String> takeMarkedForSync() {
+        Set<String> taken = markedForSync;
+        markedForSync = new LinkedHashSet<>();
         return taken;
     }
 
     /**
-     * Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. The pending removals, and the additions
-     * that may overtake one of them, all count as changes of the commit 1.
+     * Forgets the sequences of commits, which mean nothing on a branch that was reset or created anew. The {@link AdditionLog} must still know
+     * which additions came after a pending removal. So the pending removals, and all additions since the oldest of them, get the sequence 1, and
+     * older additions get 0.
      */
     public void forgetSequences() {
         long oldestRemoval = targets.all()
-                .mapToLong(target -> target.node().left())
+                .mapToLong(target -> target.node().leftAt())
                 .filter(left -> left > 0)
                 .min()
                 .orElse(Long.MAX_VALUE);
@@ -312,7 +322,7 @@ public final class LedgerRecords {
     /** Returns whether there is an edit that is worth a commit. */
     public boolean isEdited() {
         return tables().stream().anyMatch(SideTable::isEdited)
-                || rollouts.isEdited()
+                || rolloutTables.isEdited()
                 || !header(position.needsCommit()).equals(stored);
     }
 
@@ -326,7 +336,7 @@ public final class LedgerRecords {
         for (SideTable<?> table : tables()) {
             written = table.writeTo(written);
         }
-        return rollouts.writeTo(written);
+        return rolloutTables.writeTo(written);
     }
 
     private List<SideTable<?>> tables() {
@@ -356,8 +366,8 @@ public final class LedgerRecords {
         additions.writeTo(header);
         claims.writeTo(header);
         release04.writeTo(header);
-        if (hasOwnWaves()) {
-            rollouts.writeTo(header.getStagingBuilder());
+        if (hasCurrentWaves()) {
+            rolloutTables.writeTo(header.getStagingBuilder());
             Plan.Builder plan = header.getStagingBuilder().getPlanBuilder();
             targets.writeTo(plan);
             changeSearch.writeTo(plan);
@@ -366,11 +376,12 @@ public final class LedgerRecords {
         return header.build();
     }
 
-    private boolean hasOwnWaves() {
+    /** Returns whether there are waves, and these are no longer stored as release 0.4 has them. */
+    private boolean hasCurrentWaves() {
         return hasWaves() && !release04.exist();
     }
 
-    /** Returns the features that a program must know to act on these records, sorted. */
+    /** Returns the features that a program must know to act on these records, sorted. Release 0.4 knows {@code ROLLOUTS}, but not {@code WAVES}. */
     private List<String> features() {
         return Stream.of(
                         hasAgents() ? SchemaBody.AGENTS : null,
@@ -378,7 +389,7 @@ public final class LedgerRecords {
                         settings.hasIdentity() ? SchemaBody.IDENTITY : null,
                         settings.isNativeForm() || callFormat.isNative() ? SchemaBody.NATIVE : null,
                         hasWaves() ? SchemaBody.ROLLOUTS : null,
-                        hasOwnWaves() ? SchemaBody.WAVES : null)
+                        hasCurrentWaves() ? SchemaBody.WAVES : null)
                 .filter(Objects::nonNull)
                 .toList();
     }

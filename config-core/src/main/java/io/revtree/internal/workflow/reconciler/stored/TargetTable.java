@@ -236,7 +236,7 @@ public final class TargetTable {
                 .setTakeBack(state.rollback())
                 .setRemoved(state.isRemoved())
                 .setCountsAsRemoval(state.countsAsRemoval())
-                .setLeft(state.node().left())
+                .setLeft(state.node().leftAt())
                 .setAdded(state.node().added())
                 .setUncertain(device.isUncertain())
                 .setWipes(device.mayBeWiped())

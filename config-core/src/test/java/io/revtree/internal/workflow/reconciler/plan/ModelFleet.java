@@ -213,9 +213,9 @@ final class ModelFleet {
                             new RolloutEvent.PresenceKnown(
                                     off.contains(host) ? Presence.ABSENT : Presence.PRESENT, false));
             if (needsCall(host)) {
-                planner().handle(host, RolloutEvent.OfDevice.STALE);
+                planner().handle(host, RolloutEvent.OfDevice.NEEDS_CALL);
             } else if (!has(device(host), REFUSED)) {
-                planner().handle(host, RolloutEvent.OfDevice.CURRENT);
+                planner().handle(host, RolloutEvent.OfDevice.UP_TO_DATE);
             }
             RolloutTarget target = state.target(host);
             if (target != null && target.isFree() && !off.contains(host) && needsCall(host)) {

@@ -37,7 +37,7 @@ class TransitionsTest {
             edit                                  | Due since=1
             edit edit                             | Due since=1
             edit same                             | Applied
-            edit begin                            | Running uncertain attempts=1 NOTE_ADDITION !REPEAT_ADDITIONS !RECALL_DESTINATION
+            edit begin                            | Running uncertain attempts=1 NOTE_ADDITION !REPEAT_ADDITIONS !HOLD_DESTINATION
             edit begin succeed                    | Applied !uncertain RECORD_RESULT !REPEAT_ADDITIONS !REPEAT_DESTINATION
             edit begin edit succeed               | Due since=2
             edit begin retry succeed              | Due uncertain
@@ -106,7 +106,7 @@ class TransitionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             leave                                 | Due Leaving
             leave same                            | Due left=1
-            leave begin                           | RECALL_DESTINATION !wiped
+            leave begin                           | HOLD_DESTINATION !wiped
             leave begin succeed                   | None REPEAT_DESTINATION !REPEAT_ADDITIONS
             leave begin return succeed            | Due None !RECORD_RESULT
             leave begin return fail               | Due
@@ -193,7 +193,7 @@ class TransitionsTest {
                 state.node().existence().name(),
                 state.permit().name(),
                 "since=" + state.since(),
-                "left=" + state.node().left(),
+                "left=" + state.node().leftAt(),
                 "added=" + state.node().added(),
                 "attempts=" + state.trouble().attempts(),
                 "error=" + state.trouble().error(),
