@@ -13,6 +13,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
 import io.revtree.ContentionException;
+import io.revtree.Exemption;
 import io.revtree.MergeConflictException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.RevisionNotFoundException;
@@ -51,7 +52,7 @@ public final class Writer {
     private final Random random;
     private final RandomEdits edits;
     private int requests;
-    private boolean besideCleaning;
+    private @Nullable Exemption lostRevision;
 
     /**
      * @param name a unique name that begins with a w
@@ -71,10 +72,10 @@ public final class Writer {
 
     /**
      * Allows concurrent prunes and deletions of branches: requests on revisions that have become unreadable are
-     * skipped.
+     * skipped, and counted as uses of an exemption.
      */
-    public Writer besideCleaning() {
-        besideCleaning = true;
+    public Writer besideCleaning(Exemption lostRevision) {
+        this.lostRevision = lostRevision;
         return this;
     }
 
@@ -103,9 +104,10 @@ public final class Writer {
             } catch (StoreUnavailableException e) {
                 // A read before a commit is requested may fail; then there is no request.
             } catch (RevisionNotFoundException e) {
-                if (!besideCleaning) {
+                if (lostRevision == null) {
                     throw e;
                 }
+                lostRevision.use();
             }
         }
     }

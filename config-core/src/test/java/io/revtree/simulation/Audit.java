@@ -76,7 +76,7 @@ final class Audit {
     private boolean excuses(String branch, String fault) {
         boolean deleted = fault.equals("RevisionNotFoundException") && expectedRefs.mayHaveEnded(branch);
         boolean pruned = fault.equals("PrunedRevisionException") && plan.cleaning();
-        return deleted || pruned;
+        return AuditExemption.DELETED_BRANCH.excuses(deleted) || AuditExemption.PRUNED_BASE.excuses(pruned);
     }
 
     private SortedMap<String, byte[]> refsOfAllTimes() {
@@ -134,7 +134,9 @@ final class Audit {
             // A branch that was fast-forwarded or created at another branch has the history of that one, with its
             // cuts.
             boolean ownLine = !journal.hasMerges() && !expectedRefs.mayHaveBegun(branch);
-            int kept = ownLine ? (int) Math.min(all.size(), expectedRefs.keptLeast()) : 1;
+            int promised = (int) Math.min(all.size(), expectedRefs.keptLeast());
+            boolean isWhole = log.size() >= promised && log.subList(0, promised).equals(all.subList(0, promised));
+            int kept = !isWhole && AuditExemption.FOREIGN_CUTS.excuses(!ownLine) ? 1 : promised;
             assertThat(log)
                     .as("%s: the log of %s, from which only prunes to %d may have removed commits", what, branch, kept)
                     .startsWith(all.subList(0, kept).toArray(Commit[]::new));

@@ -239,6 +239,7 @@ final class DeadlineModel {
                 request.decided = simulation.now();
             } else if (before.problem() != null && before.state() == State.TAKING_BACK && request.result == null) {
                 request.isConfirmedAfterVeto = true;
+                DeadlineExemption.VETOED_ROLLBACK.use();
                 simulation.reached(Situation.CONFIRMED_AFTER_A_VETO);
             } else {
                 check(status.state() == endOf(before.state()), request + " was " + before.state() + " before");
@@ -268,10 +269,11 @@ final class DeadlineModel {
             check(isTakenBack || request.mayBeConfirmed, "nobody asked to confirm " + request);
             Commit result = request.result;
             check((result != null) == (isTakenBack || request.merges != null), request + " ends as " + status);
-            // The record does not name a merge commit whose process died right after making it.
             check(
                     status.result() == null
                             ? !isTakenBack
+                                    && (result == null
+                                            || DeadlineExemption.UNNAMED_MERGE.excuses(request.merges != null))
                             : result != null && result.id().equals(status.result()),
                     request + " names the wrong result: " + status);
             if (request.hasFailed) {
@@ -283,7 +285,8 @@ final class DeadlineModel {
             boolean isWatched = processes.stream()
                     .anyMatch(each -> each.witnessed(request) && each.wasWellUntil(request.due() + LATE_NANOS_MAX));
             check(
-                    !isWatched || request.decided <= request.due() + LATE_NANOS_MAX,
+                    request.decided <= request.due() + LATE_NANOS_MAX
+                            || DeadlineExemption.NO_WITNESS.excuses(!isWatched),
                     request + " is decided " + Duration.ofNanos(request.decided - request.due()) + " late");
         }
     }
@@ -295,7 +298,7 @@ final class DeadlineModel {
         boolean isWitness = decider.process().witnessed(request);
         boolean isOverByRecord = !decider.clock().isBefore(request.status().deadline());
         check(
-                waited.compareTo(granted) >= 0 || (isOverByRecord && !isWitness),
+                waited.compareTo(granted) >= 0 || DeadlineExemption.WRONG_CLOCK.excuses(isOverByRecord && !isWitness),
                 decider.process().name() + " takes " + request + " back after " + waited + " of "
                         + Deadline.text(granted));
         if (isWitness

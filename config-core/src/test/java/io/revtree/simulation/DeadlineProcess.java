@@ -196,6 +196,9 @@ final class DeadlineProcess extends SimulatedProcess {
                 | NodeNotFoundException
                 | PrunedRevisionException e) {
             simulation.note("fails: " + e);
+            if (!(e instanceof StoreException || e instanceof ContentionException)) {
+                DeadlineExemption.UNCHECKED_REFUSAL.use();
+            }
         }
     }
 
@@ -343,10 +346,13 @@ final class DeadlineProcess extends SimulatedProcess {
 
     private void extend(Request request) {
         Duration more = Duration.ofSeconds(1 + random.nextInt(8));
-        Duration wanted = request.shift.plus(more); // extensions at the same moment need not add up
+        Duration wanted = request.shift.plus(more);
         if (ask("add " + more + " to", request, (confirmations, id) -> confirmations.extend(id, more)) == null) {
             simulation.reached(Situation.EXTENSION_LOST);
         } else {
+            if (wanted.compareTo(request.extended.plus(more)) < 0) {
+                DeadlineExemption.SIMULTANEOUS_EXTENSIONS.use();
+            }
             request.extended = Collections.max(List.of(request.extended, wanted));
             simulation.reached(Situation.EXTENDED);
         }

@@ -2,6 +2,7 @@ package io.revtree.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ExemptionTable;
 import io.revtree.Rounds;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -24,13 +25,15 @@ class DeadlineSimulationTest {
 
     @Test
     void confirmedCommitsStayAndAllOthersAreTakenBackOnceWithoutLosingAChange() throws InterruptedException {
+        ExemptionTable exemptions = new ExemptionTable("deadlines", DeadlineExemption.values());
         Long only = Long.getLong("revtree.sim.seed");
         if (only != null) {
             Trace trace = new Trace(true);
             try {
-                DeadlineSimulation.run(only, trace, new Trace(false), situation -> {});
+                exemptions.run(only, () -> DeadlineSimulation.run(only, trace, new Trace(false), situation -> {}));
             } finally {
                 trace.lines().forEach(System.out::println);
+                exemptions.print();
             }
             return;
         }
@@ -39,8 +42,12 @@ class DeadlineSimulationTest {
         AssertionError first = null;
         for (long seed = FROM; seed < FROM + SEEDS; seed++) {
             Trace story = new Trace(true);
+            long current = seed;
             try {
-                DeadlineSimulation.run(seed, new Trace(false), story, each -> reached.merge(each, 1, Integer::sum));
+                exemptions.run(
+                        current,
+                        () -> DeadlineSimulation.run(
+                                current, new Trace(false), story, each -> reached.merge(each, 1, Integer::sum)));
             } catch (AssertionError e) {
                 if (first == null) {
                     story.lines().forEach(System.out::println);
@@ -50,6 +57,7 @@ class DeadlineSimulationTest {
             }
         }
         System.out.println(SEEDS + " simulations of deadlines reached " + reached);
+        exemptions.print();
         if (first != null) {
             throw new AssertionError(String.join("\n", failures), first);
         }

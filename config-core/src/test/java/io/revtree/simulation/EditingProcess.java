@@ -104,7 +104,7 @@ final class EditingProcess extends SimulatedProcess {
                 simulation.journal(),
                 scheduler.random().nextLong());
         if (simulation.plan().cleaning()) {
-            writer.besideCleaning();
+            writer.besideCleaning(AuditExemption.LOST_REVISION);
         }
         RandomMaintenance maintenance =
                 new RandomMaintenance(opened, branches, simulation, name() + "." + number, random);

@@ -83,9 +83,12 @@ final class ExpectedAdapters {
         boolean fits = expected.keySet().equals(next.keySet());
         for (var node : next.entrySet()) {
             for (int field = 0; fits && field < FIELDS.size(); field++) {
-                fits = Objects.requireNonNull(expected.get(node.getKey()))
-                        .get(field)
-                        .contains(node.getValue().get(field));
+                Set<String> allowed =
+                        Objects.requireNonNull(expected.get(node.getKey())).get(field);
+                fits = allowed.contains(node.getValue().get(field));
+                if (allowed.size() > 1) {
+                    DeadlineExemption.KEPT_NODE.use();
+                }
             }
         }
         DeadlineModel.check(fits, "taking back " + original + " gives " + next + " instead of " + expected);
@@ -149,7 +152,7 @@ final class ExpectedAdapters {
         List<Change> over = later.stream()
                 .filter(other -> other.node().equals(change.node()) && !takenBack.contains(other.commit()))
                 .toList();
-        if (!over.stream().allMatch(Change::isEdit)) {
+        if (DeadlineExemption.REPLACED_NODE.excuses(!over.stream().allMatch(Change::isEdit))) {
             return;
         }
         if (before == null) {
@@ -172,11 +175,12 @@ final class ExpectedAdapters {
                                     ? Situation.VALUE_SET_AWAY_AND_BACK_STAYED
                                     : Situation.LATER_VALUE_STAYED);
                     boolean isOverwritten =
-                            Objects.requireNonNull(first.before()).get(field).equals(after.get(field))
-                                    && isNew(change, field)
-                                    && isNew(first, field);
+                            Objects.requireNonNull(first.before()).get(field).equals(after.get(field));
                     DeadlineModel.check(
-                            !isOverwritten || commit.message().contains("/adapters/" + change.node()),
+                            !isOverwritten
+                                    || commit.message().contains("/adapters/" + change.node())
+                                    || DeadlineExemption.UNLISTED_OLD_VALUE.excuses(
+                                            !isNew(change, field) || !isNew(first, field)),
                             "the message does not list that " + FIELDS.get(field) + " of " + change.node() + " stays");
                 } else if (!result.get(field).equals(before.get(field))) {
                     reached.accept(Situation.VALUE_WENT_BACK_TWO_STEPS);

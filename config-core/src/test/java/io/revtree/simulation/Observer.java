@@ -59,7 +59,7 @@ final class Observer implements ConfigListener {
                     throw new AssertionError(what + ": a listener of " + branch + " was told other changes of "
                             + committed.commit() + " than there are: " + committed.changes());
                 }
-            } else if (!besidePrunes) {
+            } else if (!AuditExemption.PRUNED_EVENTS.excuses(besidePrunes)) {
                 throw new AssertionError(what + ": a listener of " + branch + " was told " + event);
             } else {
                 int there = indexOf(log, event.upTo(), what);

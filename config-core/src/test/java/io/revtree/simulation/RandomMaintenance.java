@@ -63,7 +63,7 @@ final class RandomMaintenance {
             note("failed: " + e);
         } catch (RevisionNotFoundException e) {
             note("failed: " + e);
-            if (!simulation.plan().cleaning()) {
+            if (!AuditExemption.LOST_REVISION.excuses(simulation.plan().cleaning())) {
                 throw e;
             }
         }
@@ -138,7 +138,8 @@ final class RandomMaintenance {
             expectedRefs.begun(branch);
             branches.add(made);
         } catch (InvalidNameException e) {
-            note("failed: " + e); // the thread's own branch, whose creation was answered with a fault
+            note("failed: " + e);
+            AuditExemption.EXISTING_BRANCH.use();
         }
     }
 

@@ -3,6 +3,7 @@ package io.revtree.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.revtree.ExemptionTable;
 import io.revtree.Rounds;
 import io.revtree.internal.commit.refs.WriterQueueRef;
 import io.revtree.store.BlobId;
@@ -50,7 +51,9 @@ class SimulationTest {
         }
         long began = System.nanoTime();
         AtomicLong tried = new AtomicLong();
-        SortedMap<Long, AssertionError> broken = run(SEEDS, TOLD_MAX, SimulatedStore::new, tried, TIME_MAX);
+        ExemptionTable exemptions = newTable();
+        SortedMap<Long, AssertionError> broken = run(SEEDS, TOLD_MAX, SimulatedStore::new, tried, TIME_MAX, exemptions);
+        exemptions.print();
         System.out.printf(
                 "%d simulations from seed %d, %.1f s%n", tried.get(), FROM, (System.nanoTime() - began) / 1e9);
         if (!broken.isEmpty()) {
@@ -63,18 +66,30 @@ class SimulationTest {
         }
     }
 
+    private static ExemptionTable newTable() {
+        return new ExemptionTable("commits and collections", AuditExemption.values());
+    }
+
     private static void replay(long seed) throws InterruptedException {
         Trace trace = new Trace(true);
+        ExemptionTable exemptions = newTable();
         try {
-            Simulation.run(seed, trace, SimulatedStore::new);
+            exemptions.run(seed, () -> Simulation.run(seed, trace, SimulatedStore::new));
         } finally {
             trace.lines().forEach(System.out::println);
+            exemptions.print();
         }
     }
 
     /** Returns the failing seeds, up to a limit. */
     private static SortedMap<Long, AssertionError> run(
-            int seeds, int brokenMax, Simulation.Stores stores, AtomicLong tried, Duration timeMax) throws Exception {
+            int seeds,
+            int brokenMax,
+            Simulation.Stores stores,
+            AtomicLong tried,
+            Duration timeMax,
+            ExemptionTable exemptions)
+            throws Exception {
         SortedMap<Long, AssertionError> broken = new ConcurrentSkipListMap<>();
         long began = System.nanoTime();
         AtomicLong next = new AtomicLong(FROM);
@@ -88,9 +103,9 @@ class SimulationTest {
                             && broken.size() < brokenMax
                             && System.nanoTime() - began < timeMax.toNanos()) {
                         tried.incrementAndGet();
-                        Trace trace = new Trace(false);
+                        long current = seed;
                         try {
-                            Simulation.run(seed, trace, stores);
+                            exemptions.run(current, () -> Simulation.run(current, new Trace(false), stores));
                         } catch (AssertionError e) {
                             broken.put(seed, e);
                         }
@@ -110,7 +125,7 @@ class SimulationTest {
 
     /** Returns the first failing seed that is found; empty if there is none. */
     private static SortedMap<Long, AssertionError> firstBroken(Simulation.Stores stores) throws Exception {
-        return run(FOUND_WITHIN, 1, stores, new AtomicLong(), Duration.ofDays(1));
+        return run(FOUND_WITHIN, 1, stores, new AtomicLong(), Duration.ofDays(1), newTable());
     }
 
     @Test
