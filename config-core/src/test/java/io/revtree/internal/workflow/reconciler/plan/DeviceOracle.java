@@ -42,6 +42,13 @@ final class DeviceOracle {
         }));
         changed.forEach((field, values) -> {
             boolean areAllBad = values.stream().allMatch(value -> value.startsWith("!"));
+            if (!areAllBad
+                    && values.stream()
+                                    .filter(value -> value.startsWith("!") && value.contains("/"))
+                                    .count()
+                            > 1) {
+                PlannerExemption.GOOD_CANARY.use();
+            }
             values.stream()
                     .filter(value -> value.contains("/"))
                     .forEach(value -> groups.put(field + value, areAllBad ? "the values of commit " + commit : value));
@@ -63,9 +70,13 @@ final class DeviceOracle {
         if (!received.contains(List.<Object>of(host, input))) {
             ringsOfWave.add(rings.applyAsInt(host));
             require(ringsOfWave.size() == 1, () -> "one wave has the rings " + ringsOfWave);
+        } else if (!ringsOfWave.isEmpty() && !ringsOfWave.contains(rings.applyAsInt(host))) {
+            PlannerExemption.EARLIER_INPUT.use();
         }
         input.forEach((field, value) -> {
-            if (value.startsWith("!") && !value.equals(old.get(field)) && !ModelFleet.has(old, "!")) {
+            if (value.startsWith("!")
+                    && !value.equals(old.get(field))
+                    && !PlannerExemption.HARMED_HOST.excuses(ModelFleet.has(old, "!"))) {
                 harms(host, field, groups.getOrDefault(field + value, value));
             }
         });
@@ -77,9 +88,10 @@ final class DeviceOracle {
         require(inWave.size() <= 1 + tolerance, () -> inWave + " get " + value + " in one wave");
         // A host from which alone the tree has taken the value only waits for its correction.
         List<String> others = devices.keySet().stream()
-                .filter(other -> value.equals(
-                                devices.getOrDefault(other, Map.of()).get(field))
-                        && value.equals(tree.getOrDefault(other, Map.of()).get(field)))
+                .filter(other ->
+                        value.equals(devices.getOrDefault(other, Map.of()).get(field)))
+                .filter(other -> !PlannerExemption.AWAITED_CORRECTION.excuses(
+                        !value.equals(tree.getOrDefault(other, Map.of()).get(field))))
                 .toList();
         require(others.size() <= tolerance, () -> host + " gets " + value + " beside " + others);
     }

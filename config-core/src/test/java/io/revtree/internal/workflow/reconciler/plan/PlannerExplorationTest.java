@@ -6,6 +6,7 @@ import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.REFUSED;
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ExemptionTable;
 import io.revtree.Rounds;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -53,30 +54,37 @@ class PlannerExplorationTest {
     @CsvSource({"1, 0", "2, 0", "1, 1"})
     void everyShortHistoryKeepsThePromises(int rings, int tolerance) {
         int depth = Integer.getInteger("revtree.plan.depth", Rounds.of(16) > 1 ? 4 : 3);
+        ExemptionTable exemptions = new ExemptionTable(
+                "the planner (" + depth + " events, rings " + rings + ", tolerance " + tolerance + ")",
+                PlannerExemption.values());
         LongStream.range(0, (long) Math.pow(EVENTS.size(), depth)).parallel().forEach(number -> {
             List<Event> history = LongStream.iterate(number, rest -> rest / EVENTS.size())
                     .limit(depth)
                     .mapToObj(rest -> EVENTS.get((int) (rest % EVENTS.size())))
                     .toList();
-            check(new ModelFleet(4, rings, "1,50%", tolerance, false), history, "history " + number);
+            exemptions.run(
+                    number,
+                    () -> check(new ModelFleet(4, rings, "1,50%", tolerance, false), history, "history " + number));
         });
+        exemptions.print();
     }
 
     @Test
     void randomHistoriesKeepThePromises() {
+        ExemptionTable exemptions = new ExemptionTable("the planner (random histories)", PlannerExemption.values());
         long first = Long.getLong("revtree.seed", 1);
         for (long seed = first; seed < first + Integer.getInteger("revtree.plan.seeds", Rounds.of(200)); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int size = seed % 2 == 0 ? 100 : 8;
             ModelFleet fleet = new ModelFleet(
                     size, 1 + random.nextInt(3), "1,10%,100%", random.nextInt(4) / 3, random.nextBoolean());
-            check(
-                    fleet,
-                    IntStream.range(0, 40)
-                            .mapToObj(step -> randomEvent(random, size, step))
-                            .toList(),
-                    "seed " + seed);
+            List<Event> history = IntStream.range(0, 40)
+                    .mapToObj(step -> randomEvent(random, size, step))
+                    .toList();
+            String name = "seed " + seed;
+            exemptions.run(seed, () -> check(fleet, history, name));
         }
+        exemptions.print();
     }
 
     private static Event randomEvent(SplittableRandom random, int size, int step) {
