@@ -157,7 +157,8 @@ final class AgentSimulation {
         assertThat(tree.reconcilers().targets(PUSH, TargetQuery.ALL))
                 .filteredOn(target -> before.containsKey(StagedFleet.name(target.path())))
                 .allMatch(target -> target.state() == State.DRIFTED);
-        if (tree.reconcilers().target(PUSH, path("s3")) == null) {
+        if (tree.reconcilers().target(PUSH, path("s3")) == null && tree.devices.containsKey("s3")) {
+            AgentExemption.FORGOTTEN_TARGET.use();
             tree.devices.remove("s3");
         }
         numbers.clear();
@@ -193,7 +194,8 @@ final class AgentSimulation {
 
     private void apply(FetchedCall call, String name) {
         // A removal leaves no record that a late report could make due; only fencing helps there.
-        boolean isLate = !name.equals("s3") && happens("the agent freezes");
+        boolean isLate = !AgentExemption.REMOVABLE_TARGET.excuses(isUnreliable && name.equals("s3"))
+                && happens("the agent freezes");
         fleet.rest(isLate ? 25 : random.nextInt(2));
         StagedFleet.Config old = tree.devices.get(name);
         StagedFleet.Config config = call.config();
@@ -229,7 +231,8 @@ final class AgentSimulation {
 
     private void checkIsAlone(FetchedCall call) {
         assertThat(numbers.add(call.number())).as("a new number").isTrue();
-        unreported.removeIf(each -> tree.scheduler.now() - each.askedNanos > TimeUnit.SECONDS.toNanos(CALL_SECONDS));
+        unreported.removeIf(each -> AgentExemption.TIMED_OUT_CALL.excuses(
+                tree.scheduler.now() - each.askedNanos > TimeUnit.SECONDS.toNanos(CALL_SECONDS)));
         assertThat(unreported)
                 .as("the other calls within their time")
                 .hasSizeLessThan(concurrency)
@@ -238,15 +241,18 @@ final class AgentSimulation {
 
     private void checkRecords(String ref, ConfigRoot observer) {
         try {
-            for (TargetStatus target : ref.equals(Instance.RECORDS) && !isRestored
-                    ? observer.reconcilers().targets(PUSH, TargetQuery.ALL)
-                    : List.<TargetStatus>of()) {
+            for (TargetStatus target :
+                    ref.equals(Instance.RECORDS) && !AgentExemption.RESTORED_RECORDS.excuses(isRestored)
+                            ? observer.reconcilers().targets(PUSH, TargetQuery.ALL)
+                            : List.<TargetStatus>of()) {
                 String name = StagedFleet.name(target.path());
                 assertThat(target.state()).as("no false alarm: %s", target).isNotEqualTo(State.DRIFTED);
-                if (target.state() == State.APPLIED && !unacknowledged.contains(name)) {
-                    assertThat(tree.devices)
-                            .as("an applied device")
-                            .containsEntry(name, wanted(observer.refresh(), name));
+                if (target.state() == State.APPLIED) {
+                    StagedFleet.Config wanted = wanted(observer.refresh(), name);
+                    assertThat(wanted.equals(tree.devices.get(name))
+                                    || AgentExemption.UNANSWERED_REPORT.excuses(unacknowledged.contains(name)))
+                            .as("the applied device %s has %s, among %s", name, wanted, tree.devices)
+                            .isTrue();
                 }
             }
         } catch (RuntimeException | AssertionError e) {

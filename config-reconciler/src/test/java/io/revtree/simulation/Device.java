@@ -19,8 +19,8 @@ final class Device {
         final long began;
         long ended = Long.MAX_VALUE;
 
-        /** True if it succeeded within its time-out and its lease. */
-        boolean counts;
+        /** True if it succeeded within its time-out. */
+        boolean hasSucceeded;
 
         /** True if the status has shown its success before a later commit removed the node. */
         boolean isApplied;
@@ -34,6 +34,11 @@ final class Device {
             this.commit = commit;
             this.configuration = configuration;
             this.began = began;
+        }
+
+        /** Returns whether it succeeded within its time-out and its lease. */
+        boolean counts() {
+            return hasSucceeded && !isLate;
         }
 
         @Override
@@ -63,7 +68,7 @@ final class Device {
     private final List<Call> calls = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>(List.of(new Write(null, Network.BLANK, 0, false)));
     private long highestNumber;
-    private boolean mayRepeat;
+    private @Nullable ReconcilerExemption causeToRepeat;
 
     Device(String path, boolean fences, long timeoutNanos, Scheduler scheduler) {
         this.path = path;
@@ -92,13 +97,22 @@ final class Device {
         for (Call earlier : calls) {
             check(earlier.number < call.number, call + " follows " + earlier);
             boolean isGivenUp = earlier.instance != call.instance && call.began - earlier.began >= timeoutNanos;
-            check(earlier.ended <= call.began || isGivenUp, call + " begins during " + earlier);
+            check(
+                    earlier.ended <= call.began || ReconcilerExemption.TIMED_OUT_CALL.excuses(isGivenUp),
+                    call + " begins during " + earlier);
         }
         Call previous = lastCall();
         boolean repeats = previous == null
                 ? call.configuration.equals(Network.BLANK)
-                : previous.counts && previous.configuration.equals(call.configuration);
-        check(!repeats || mayRepeat, call + " has no cause after " + previous);
+                : previous.hasSucceeded && previous.configuration.equals(call.configuration);
+        if (repeats) {
+            ReconcilerExemption cause =
+                    previous != null && previous.isLate ? ReconcilerExemption.REPEAT_AFTER_LATE_CALL : causeToRepeat;
+            check(cause != null, call + " has no cause after " + previous);
+            if (cause != null) {
+                cause.use();
+            }
+        }
         calls.add(call);
     }
 
@@ -113,9 +127,9 @@ final class Device {
         return true;
     }
 
-    /** Notes a cause for repeating a success, which holds until the status shows the target as applied. */
-    void allowRepeat(boolean allow) {
-        mayRepeat = allow;
+    /** Notes a cause for repeating a success, which holds until the status shows the target as applied. Null ends it. */
+    void allowRepeat(@Nullable ReconcilerExemption cause) {
+        causeToRepeat = cause;
     }
 
     /** Marks the last call as applied if its commit passes a test. */
@@ -143,7 +157,7 @@ final class Device {
         for (Call call : other.calls) {
             boolean isRemoval = call.configuration.equals(Network.BLANK);
             boolean hasJustEnded = call.ended != Long.MAX_VALUE && !isRecorded(call);
-            boolean givesWay = !call.counts && otherAdded > call.commit && call == other.lastCall();
+            boolean givesWay = !call.counts() && otherAdded > call.commit && call == other.lastCall();
             if (isRemoval
                     && other != this
                     && (hasJustEnded || givesWay)

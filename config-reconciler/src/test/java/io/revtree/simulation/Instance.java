@@ -132,13 +132,12 @@ final class Instance extends SimulatedProcess {
             device.check(given.equals(call.configuration), call + " is given '" + given + "'");
             apply(device, call);
             linger();
-            call.counts = !Thread.currentThread().isInterrupted();
+            call.hasSucceeded = !Thread.currentThread().isInterrupted();
         } finally {
             if (!isDead()) {
                 call.ended = scheduler.now();
                 call.isLate = !isInCharge() || tenure != simulation.leaseNumber();
-                call.counts &= !call.isLate;
-                note(target.path() + " ends call " + call.number + (call.counts ? "" : " without success"));
+                note(target.path() + " ends call " + call.number + (call.counts() ? "" : " without success"));
             }
         }
     }
@@ -148,8 +147,8 @@ final class Instance extends SimulatedProcess {
         LogicalDevice applied = target.applied();
         device.check(
                 !target.isCertain()
-                        || last.isLate()
-                        || (applied != null && last.configuration().startsWith(Network.text(applied))),
+                        || (applied != null && last.configuration().startsWith(Network.text(applied)))
+                        || ReconcilerExemption.FALSE_CERTAINTY.excuses(last.isLate()),
                 "call " + target.number() + " is certain of the applied state, but the device has " + last);
     }
 

@@ -102,11 +102,15 @@ final class Model {
             if (status == null) {
                 Long retry = retried.remove(device.path());
                 device.check(retry == null || device.callsSince(retry) > 0, "a retry is not followed by a call");
-                device.allowRepeat(false);
-            } else if (scheduler.now() < Math.max(doubtfulUntil, retries.getOrDefault(device.path(), 0L))
-                    || device.hasUnrecordedLateCall()
-                    || devices.stream().anyMatch(other -> hasOvertaken(device, other))) {
-                device.allowRepeat(true);
+                device.allowRepeat(null);
+            } else if (scheduler.now() < retries.getOrDefault(device.path(), 0L)) {
+                device.allowRepeat(ReconcilerExemption.REPEAT_AFTER_RETRY);
+            } else if (scheduler.now() < doubtfulUntil) {
+                device.allowRepeat(ReconcilerExemption.REPEAT_AFTER_UNCERTAIN_WRITE);
+            } else if (device.hasUnrecordedLateCall()) {
+                device.allowRepeat(ReconcilerExemption.REPEAT_AFTER_LATE_CALL);
+            } else if (devices.stream().anyMatch(other -> hasOvertaken(device, other))) {
+                device.allowRepeat(ReconcilerExemption.REPEAT_AFTER_REMOVAL);
             }
             checkStatus(device);
         }
@@ -136,7 +140,9 @@ final class Model {
         String newest = wanted(device, commits.size() - 1);
         Write last = device.last();
         device.check(
-                pending.containsKey(device.path()) || last.configuration().equals(newest) || device.isSpoiledBy(last),
+                pending.containsKey(device.path())
+                        || last.configuration().equals(newest)
+                        || ReconcilerExemption.LATE_WRITE.excuses(device.isSpoiledBy(last)),
                 "the status says applied, but the device has " + last + " instead of '" + newest + "'");
     }
 
@@ -147,9 +153,11 @@ final class Model {
             List<Write> writes = device.writes();
             int first =
                     (int) writes.stream().filter(write -> write.time() < since).count() - 1;
+            List<Write> meanwhile = writes.subList(first, writes.size());
             device.check(
-                    writes.subList(first, writes.size()).stream()
-                            .anyMatch(write -> write.configuration().equals(state) || device.isSpoiledBy(write)),
+                    meanwhile.stream().anyMatch(write -> write.configuration().equals(state))
+                            || ReconcilerExemption.LATE_WRITE.excuses(
+                                    meanwhile.stream().anyMatch(device::isSpoiledBy)),
                     "the status says that commit " + number(commit) + " has arrived, but the device has "
                             + device.last());
         }
@@ -168,7 +176,7 @@ final class Model {
                 Call call = write.call();
                 if (call != null && call.commit >= commit) {
                     isApplied |= !write.configuration().equals(Device.GARBLED);
-                } else if (!device.isSpoiledBy(write)) {
+                } else if (!ReconcilerExemption.LATE_WRITE.excuses(device.isSpoiledBy(write))) {
                     left = write.configuration();
                 }
             }
@@ -192,7 +200,7 @@ final class Model {
     /** Runs a retry, which must be followed by a call, and is a cause for repeating one. */
     void retrying(String path, Runnable retry) {
         retries.put(path, Long.MAX_VALUE);
-        device(path).allowRepeat(pending.containsKey(path));
+        device(path).allowRepeat(pending.containsKey(path) ? ReconcilerExemption.REPEAT_AFTER_RETRY : null);
         long began = scheduler.now();
         try {
             retry.run();
@@ -206,12 +214,12 @@ final class Model {
     void takenOver() {
         pending.values().stream()
                 .filter(target -> target.attempts() > 0)
-                .forEach(target -> device(target.path()).allowRepeat(true));
+                .forEach(target -> device(target.path()).allowRepeat(ReconcilerExemption.REPEAT_AFTER_TAKEOVER));
     }
 
     /** Notes a write of the records without an answer or without the lease, which may record calls that never start. */
     void noteUncertainWrite() {
         doubtfulUntil = scheduler.now() + LANDING_NANOS;
-        pending.keySet().forEach(path -> device(path).allowRepeat(true));
+        pending.keySet().forEach(path -> device(path).allowRepeat(ReconcilerExemption.REPEAT_AFTER_UNCERTAIN_WRITE));
     }
 }

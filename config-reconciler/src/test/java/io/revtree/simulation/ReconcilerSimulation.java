@@ -236,9 +236,12 @@ final class ReconcilerSimulation {
                 reconcilers.pause(NAME, "operator");
                 long paused = scheduler.now();
                 scheduler.rest(random.nextLong(15 * SECOND));
-                // One call may have been recorded before the pause.
-                model().devices()
-                        .forEach(device -> device.check(device.callsSince(paused) <= 1, "calls begin during a pause"));
+                for (Device device : model().devices()) {
+                    long calls = device.callsSince(paused);
+                    device.check(
+                            calls == 0 || ReconcilerExemption.CALL_DURING_PAUSE.excuses(calls == 1),
+                            "calls begin during a pause");
+                }
                 reconcilers.resume(NAME);
             }
             case 3 -> reconcilers.resume(NAME);
@@ -276,6 +279,7 @@ final class ReconcilerSimulation {
         await("the devices do not catch up", 180, isQuiet);
         if (!checks.pending().isEmpty()) {
             checks.checkRefusals();
+            ReconcilerExemption.PERMANENT_FAILURE.use();
             long unused = root.reconcilers().retryAll(NAME);
             await("a retry has no effect", 10, () -> checks.pending().isEmpty());
         }

@@ -2,6 +2,7 @@ package io.revtree.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ExemptionTable;
 import io.revtree.Rounds;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,19 +20,23 @@ class ReconcilerSimulationTest {
 
     @Test
     void devicesCatchUpAndTheStatusTellsTheTruthWhateverFails() throws InterruptedException {
+        ExemptionTable exemptions = new ExemptionTable("reconcilers", ReconcilerExemption.values());
         Long only = Long.getLong("revtree.sim.seed");
         if (only != null) {
-            replay(only, Integer.MAX_VALUE);
+            exemptions.run(only, () -> replay(only, Integer.MAX_VALUE));
+            exemptions.print();
             return;
         }
         for (long seed = FROM; seed < FROM + SEEDS; seed++) {
+            long current = seed;
             try {
-                ReconcilerSimulation.run(seed, new Trace(false));
+                exemptions.run(current, () -> ReconcilerSimulation.run(current, new Trace(false)));
             } catch (AssertionError e) {
                 replay(seed, LAST_LINES);
                 throw new AssertionError("seed " + seed + " fails only at times: " + e.getMessage(), e);
             }
         }
+        exemptions.print();
     }
 
     /** Runs a seed, and prints the last lines of its trace. */

@@ -11,6 +11,7 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.Retention;
 import io.revtree.campus.Campus;
 import io.revtree.campus.Switch;
+import io.revtree.status.DeadlineStatus;
 import io.revtree.status.Reconcilers;
 import io.revtree.status.Rollout;
 import io.revtree.status.TargetQuery;
@@ -42,6 +43,9 @@ final class RolloutSimulation {
 
     /** The targets that were held in the last state of the records. */
     private Set<String> held = Set.of();
+
+    /** The further targets that are shown as held since a commit which the reconciler may not have seen. */
+    private Set<String> newlyHeld = Set.of();
 
     private List<String> waves = List.of();
     private boolean hasNewCommit;
@@ -128,16 +132,16 @@ final class RolloutSimulation {
      * them, so these have passed before. Devices that were failing, that move or whose reads are unknown are outside of the promise.
      */
     private void spreadBadChange() {
-        fleet.root()
-                .confirmations()
-                .unconfirmed()
-                .forEach(each -> step(
-                        "roll back",
-                        () -> fleet.root()
-                                .confirmations()
-                                .rollback(each.commit().toString())));
+        for (DeadlineStatus waiting : fleet.root().confirmations().unconfirmed()) {
+            RolloutExemption.WAITING_COMMIT.use();
+            step(
+                    "roll back",
+                    () -> fleet.root().confirmations().rollback(waiting.commit().toString()));
+        }
         boolean isScript = random.nextBoolean();
-        if (isScript || pending().anyMatch(target -> target.isRemoved() || target.appliedAt() == null)) {
+        if (RolloutExemption.SCRIPT.excuses(isScript)
+                || RolloutExemption.NEW_OR_REMOVED_TARGET.excuses(
+                        pending().anyMatch(target -> target.isRemoved() || target.appliedAt() == null))) {
             recover();
             step(
                     "VLAN for all",
@@ -161,7 +165,10 @@ final class RolloutSimulation {
             failing.addAll(fleet.dead);
         }
         fleet.callsIn(40);
-        assertThat(fleet.reached(bad).stream().filter(name -> !failing.contains(name)))
+        boolean isBeyondFirstWave = fleet.reached(bad).size() > firstWave;
+        assertThat(fleet.reached(bad).stream()
+                        .filter(name ->
+                                !RolloutExemption.FAILING_DEVICE.excuses(isBeyondFirstWave && failing.contains(name))))
                 .as("the devices with the bad value")
                 .hasSizeLessThanOrEqualTo(firstWave);
     }
@@ -206,25 +213,29 @@ final class RolloutSimulation {
             List<String> now = open.stream()
                     .map(each -> each.number() + "." + each.wave() + " " + each.phase())
                     .toList();
-            if (now.equals(waves)) {
-                assertThat(pending)
-                        .filteredOn(target -> target.state() == TargetStatus.State.RUNNING)
-                        .extracting(TargetStatus::path)
-                        .noneMatch(held::contains);
-            } else {
+            boolean hasStepped = !now.equals(waves);
+            if (hasStepped) {
                 note("roll-outs " + now);
             }
+            assertThat(pending)
+                    .filteredOn(target -> target.state() == TargetStatus.State.RUNNING)
+                    .extracting(TargetStatus::path)
+                    .filteredOn(path -> !RolloutExemption.UNSEEN_COMMIT.excuses(newlyHeld.contains(path)))
+                    .allMatch(path -> !held.contains(path) || RolloutExemption.NEXT_WAVE.excuses(hasStepped));
             assertThat(open)
                     .flatMap(Rollout::waves)
                     .allMatch(wave -> wave.applied() >= 0
                             && wave.failed() >= 0
                             && wave.applied() + wave.failed() <= wave.targets());
             // A transaction that is under way has not seen a new commit.
-            held = pending.stream()
+            List<String> shown = pending.stream()
                     .filter(target -> target.held() != null)
                     .map(TargetStatus::path)
+                    .toList();
+            held = shown.stream()
                     .filter(path -> held.contains(path) || (ref.equals(Instance.RECORDS) && !hasNewCommit))
                     .collect(Collectors.toSet());
+            newlyHeld = shown.stream().filter(path -> !held.contains(path)).collect(Collectors.toSet());
             hasNewCommit = !ref.equals(Instance.RECORDS);
             waves = now;
         } catch (RuntimeException | AssertionError e) {
