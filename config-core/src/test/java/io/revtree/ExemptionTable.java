@@ -65,6 +65,10 @@ public final class ExemptionTable {
                         .plus(seed, count)));
     }
 
+    public synchronized long uses(Exemption exemption) {
+        return rows.getOrDefault(exemption, Row.UNUSED).uses;
+    }
+
     /** Prints the table in one piece, since other tests may print at the same time. */
     public void print() {
         System.out.print(this);
