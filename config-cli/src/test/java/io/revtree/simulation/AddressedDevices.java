@@ -160,7 +160,12 @@ final class AddressedDevices implements Driver<Message> {
         Map<String, String> actual = configurations.getOrDefault(address, Map.of());
         Map<String, String> wanted = configuration(tree, path);
         Promise.APPLIED_IS_TRUE.check(
-                contested.contains(address) || actual.equals(wanted), path, "is", wanted, "but its device has", actual);
+                actual.equals(wanted) || ProductExemption.SHARED_ADDRESS.excuses(contested.contains(address)),
+                path,
+                "is",
+                wanted,
+                "but its device has",
+                actual);
     }
 
     void checkEqual(Values tree) {

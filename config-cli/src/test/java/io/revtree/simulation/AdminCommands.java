@@ -44,7 +44,6 @@ final class AdminCommands {
     private final CheckedCalls calls;
     private final Set<String> withOwnSchema = new HashSet<>();
     private final List<Migration> namedOnMain = new ArrayList<>();
-    private boolean hasPrunedSchemaChange;
 
     AdminCommands(Installation product, AddressedDevices devices, ServedHistory history, CheckedCalls calls) {
         this.product = product;
@@ -55,11 +54,6 @@ final class AdminCommands {
 
     boolean hasChangedSchemaOf(String branch) {
         return withOwnSchema.contains(branch);
-    }
-
-    /** Returns whether only the private key may be left to tell a resealing from an edit. */
-    boolean mayHavePrunedResealing() {
-        return hasPrunedSchemaChange;
     }
 
     void changeSchema(Step step) {
@@ -103,7 +97,8 @@ final class AdminCommands {
         Schema omitting = changed(product.root().at(branch).schema(), "note", DescriptorProto.Builder::removeField);
         Cell cell = new Cell(step.device(product.plain(branch)), "extra" + number);
         if (product.policy.protectsDevice() && cell.isWithin(User.PROTECTED_DEVICE)) {
-            throw new Step.Inapplicable(); // only a server enforces protections
+            ProductExemption.EMBEDDED_PROGRAM.use();
+            throw new Step.Inapplicable();
         }
         String value = step.value(cell.field());
         log(step, "# a program without Dev.note sets " + cell + "=" + value + CheckedCalls.flags(branch, null));
@@ -245,10 +240,10 @@ final class AdminCommands {
 
     /** Follows the advice of a reconciler that finds sealed texts in a field without the mark. */
     void setUnmarkedSecretsAgain() {
-        product.unmarkedSecrets(MAIN)
-                .forEach((cell, value) -> product.as(User.ADMIN)
-                        .head(MAIN)
-                        .write(TreeCommands.assignment(cell, value), CheckedCalls.options(false)));
+        product.unmarkedSecrets(MAIN).forEach((cell, value) -> {
+            ProductExemption.UNMARKED_SECRET.use();
+            product.as(User.ADMIN).head(MAIN).write(TreeCommands.assignment(cell, value), CheckedCalls.options(false));
+        });
     }
 
     void rekey(Step step) {
@@ -261,7 +256,6 @@ final class AdminCommands {
         int kept = step.choose("kept", List.of(1, 3));
         log(step, "revtree prune --grace 0s --last " + kept + "; revtree gc");
         product.prune(kept);
-        hasPrunedSchemaChange = !withOwnSchema.isEmpty();
     }
 
     void pause(Step step) {
@@ -329,7 +323,10 @@ final class AdminCommands {
                         CheckedCalls.options(false).by(Passage.OVERRIDE));
         letDevicesWork.run();
         product.restore(backup);
-        history.waiting().forEach(change -> change.isWaiting = false); // a copy has no deadlines
+        for (ServedHistory.Change change : history.waiting()) {
+            ProductExemption.RESTORED_BACKUP.use();
+            change.isWaiting = false;
+        }
     }
 
     private void log(Step step, String command) {

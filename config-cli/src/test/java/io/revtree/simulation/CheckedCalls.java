@@ -107,7 +107,11 @@ final class CheckedCalls {
         intent.without(removed).check(before, after);
         Predicate<Cell> isVisible =
                 cell -> user == User.ADMIN || !cell.isWithin(user.otherTeam().site());
-        checkShown(shown, old, made, isVisible.and(cell -> !removed.contains(cell.field())));
+        checkShown(
+                shown,
+                old,
+                made,
+                isVisible.and(cell -> !ProductExemption.DROPPED_FIELD.excuses(removed.contains(cell.field()))));
         if (branch.equals(Installation.MAIN)) {
             intent.required().keySet().stream()
                     .filter(cell -> isVisible.test(cell) && before.get(cell).equals(after.get(cell)))
@@ -130,8 +134,9 @@ final class CheckedCalls {
         Map<Cell, String> landed = product.stored(old).changesTo(product.stored(made));
         for (Map<Cell, String> changes : List.of(announced, landed)) {
             changes.keySet().removeIf(isVisible.negate());
-            changes.replaceAll((cell, value) ->
-                    SealedText.isSealed(value) ? "(sealed)" : value); // each sealing gives another text
+            changes.replaceAll((cell, value) -> SealedText.isSealed(value)
+                    ? "sealed " + product.reveal(made, cell, value)
+                    : value); // each sealing gives another text
         }
         Promise.LANDS_AS_SHOWN.check(announced.equals(landed), "shown:", announced, "landed:", landed);
         List<String> schema = product.root().diff(old, made).schemaChanges().stream()

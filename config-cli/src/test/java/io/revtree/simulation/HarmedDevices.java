@@ -1,6 +1,7 @@
 package io.revtree.simulation;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,17 +37,18 @@ final class HarmedDevices {
 
     /** Notes the input of a device. One from which the tree has taken a VLAN only waits for its correction. */
     void receives(String address, String vlan, Supplier<Values> served) {
-        if (!vlan.equals(vlans.put(address, vlan))
-                && isWatching
-                && isHarmful(vlan)
-                && Integer.parseInt(vlan) > lastFreed) {
+        if (!vlan.equals(vlans.put(address, vlan)) && isWatching && isHarmful(vlan)) {
             Values tree = served.get();
             List<String> others = tree.devices().stream()
                     .filter(path -> tree.get(path, "vlan").equals(vlan))
                     .map(path -> tree.get(path, "ip"))
                     .filter(other -> !other.equals(address) && vlan.equals(vlans.get(other)))
                     .toList();
-            if (!others.isEmpty()) {
+            if (others.isEmpty()) {
+                if (Collections.frequency(vlans.values(), vlan) > 1) {
+                    ProductExemption.AWAITED_CORRECTION.use();
+                }
+            } else if (!ProductExemption.FREED_VALUE.excuses(Integer.parseInt(vlan) <= lastFreed)) {
                 breaches.add(address + " got the VLAN " + vlan + " beside " + others);
             }
         }

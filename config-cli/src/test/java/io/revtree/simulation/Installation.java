@@ -3,7 +3,9 @@ package io.revtree.simulation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.Value;
 import io.revtree.ConfigRoot;
 import io.revtree.FieldPath;
 import io.revtree.Keyring;
@@ -31,16 +33,19 @@ import io.revtree.service.root.RootService;
 import io.revtree.store.BlobId;
 import io.revtree.store.KvStore;
 import io.revtree.store.KvStores;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -217,11 +222,36 @@ final class Installation implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns whether a commit has changed the text of a secret, and not its value. */
-    boolean reseals(String commit) {
-        String parent = commit + "~1";
-        return stored(parent).changesTo(stored(commit)).size()
-                > plain(parent).changesTo(plain(commit)).size();
+    /** Returns the plain value of a sealed text that no commit needs to have, such as that of a dry run. See "Sealed texts" in docs/format.md. */
+    String reveal(String revision, Cell cell, String text) {
+        ByteArrayOutputStream context = new ByteArrayOutputStream();
+        writeText(context, "revtree secret 1");
+        Descriptor type = root.at(revision).schema().root();
+        String[] steps = (cell.path().substring(1) + "/" + cell.field()).split("/", -1);
+        for (int i = 0; i < steps.length; i += 2) {
+            FieldDescriptor field = type.findFieldByName(steps[i]);
+            context.write(1);
+            context.write(field.getNumber());
+            if (field.isRepeated()) {
+                context.write(2);
+                writeText(context, steps[i + 1]);
+                type = field.getMessageType();
+            } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+                context.write(1);
+                context.write(Value.STRING_VALUE_FIELD_NUMBER);
+            }
+        }
+        String[] parts = text.substring(SealedText.PREFIX.length()).split(":", -1);
+        ByteString plain = Objects.requireNonNull(keyring.find(parts[0]))
+                .decrypt(Base64.getUrlDecoder().decode(parts[3]), context.toByteArray());
+        Promise.SECRETS_ARE_KEPT.check(plain != null, cell, "cannot be revealed:", text);
+        return Objects.requireNonNull(plain).toStringUtf8();
+    }
+
+    /** All keys, and the numbers of all fields on the way to a secret, are short enough for varints of one byte. */
+    private static void writeText(ByteArrayOutputStream out, String text) {
+        out.write(text.length());
+        out.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Returns the plain values of the sealed texts in fields without the mark. */

@@ -19,8 +19,10 @@ record Intent(Map<Cell, String> required, BiPredicate<Cell, String> allowed) {
     /** Returns this intent for a commit whose schema lacks some fields. Their values are gone, whatever was asked. */
     Intent without(List<String> removed) {
         Map<Cell, String> left = new TreeMap<>(required);
-        left.keySet().removeIf(cell -> removed.contains(cell.field()));
-        return new Intent(left, allowed.or((cell, value) -> removed.contains(cell.field())));
+        left.keySet().removeIf(cell -> ProductExemption.DROPPED_FIELD.excuses(removed.contains(cell.field())));
+        return new Intent(
+                left,
+                allowed.or((cell, value) -> ProductExemption.DROPPED_FIELD.excuses(removed.contains(cell.field()))));
     }
 
     void check(Values before, Values after) {

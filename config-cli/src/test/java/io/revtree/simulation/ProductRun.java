@@ -4,6 +4,7 @@ import static io.revtree.simulation.Installation.MAIN;
 import static io.revtree.simulation.Installation.PUSH;
 
 import io.revtree.ConfigException;
+import io.revtree.Conflict;
 import io.revtree.FaultKind;
 import io.revtree.MergeConflictException;
 import io.revtree.service.TreeHead;
@@ -21,9 +22,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** One run of a script on a new installation, in simulated time. The reconciler and the keeper of deadlines work between the steps. */
@@ -34,8 +37,6 @@ final class ProductRun {
     enum Ending {
         DONE,
         CONFLICT,
-        /** A conflict while a field without the mark has sealed texts, which then differ from their plain values. */
-        UNMARKED_CONFLICT,
         REFUSED,
         INAPPLICABLE
     }
@@ -43,31 +44,42 @@ final class ProductRun {
     /**
      * The end of a step, and the plain values of the branches afterwards.
      *
-     * @param arrived the steps whose commits the devices have let stay
-     * @param waiting the steps whose commits wait within their deadlines
-     * @param hasResealed whether the step has committed values that were there: in a sealing that history does not link, or as a merge of a rekey
+     * @param undecided the steps whose commits wait for the reconciler
+     * @param rejected the steps whose commits have waited for the reconciler, and were rolled back
+     * @param pending the targets that are not applied
+     * @param resealed those of them that may be pending only because of a resealing
+     * @param needsWave whether a rollback has restored a secret that waves take for a new value
+     * @param excuses the limits that this step or its rollbacks may have met
      */
     record Result(
             Step step,
             Ending ending,
             Map<String, Values> branches,
-            Set<Integer> arrived,
-            Set<Integer> waiting,
-            List<Step> rollbacks,
-            boolean hasResealed,
-            boolean hasResealedByRollback) {}
+            List<Integer> undecided,
+            List<Integer> rejected,
+            Set<String> pending,
+            Set<String> resealed,
+            boolean needsWave,
+            List<Excuse> excuses) {}
 
     private final Scheduler scheduler;
     private final List<String> transcript;
     private final AddressedDevices devices;
     private final Installation product;
     private final PullingHosts hosts;
+    private final SecretHistory secrets;
     private final ServedHistory history;
     private final CheckedCalls calls;
     private final TreeCommands tree;
     private final ProposalCommands proposals;
     private final AdminCommands admin;
     private final List<TeamFolder> folders;
+    private final List<Excuse> excuses = new ArrayList<>();
+
+    /** The pending targets that may be so only because of a resealing. */
+    private final Set<String> resealed = new TreeSet<>();
+
+    private int lastRekey;
 
     private ProductRun(Scheduler scheduler, Path keyFile, List<String> transcript, Set<Action> actions) {
         this.scheduler = scheduler;
@@ -78,7 +90,9 @@ final class ProductRun {
                 new Installation(keyFile, new SimulatedClock(() -> start.plusNanos(scheduler.now())), devices, actions);
         addDevicesAndBranches(product);
         hosts = new PullingHosts(product, scheduler, devices::isReachable);
-        history = new ServedHistory(product, devices);
+        secrets = new SecretHistory(product);
+        secrets.update(0, false);
+        history = new ServedHistory(product, devices, secrets);
         calls = new CheckedCalls(product, history, transcript);
         tree = new TreeCommands(product, history, calls);
         proposals = new ProposalCommands(product, history, calls, tree);
@@ -135,32 +149,82 @@ final class ProductRun {
     }
 
     private Result take(Step step) {
+        excuses.clear();
         Ending ending = attempt(step);
+        if (ending == Ending.DONE) {
+            noteLimits(step); // before the update, so that the resealing by an undo cannot excuse that undo
+        }
+        secrets.update(step.number(), step.action() == Action.REKEY || step.action() == Action.CHANGE_SCHEMA);
         hosts.work();
         restUntilNextStep();
-        history.check();
+        secrets.update(step.number(), false);
+        List<ServedHistory.Change> rolledBack = history.check();
+        for (ServedHistory.Change change : rolledBack) {
+            secrets.rewriteAfter(change.step.number(), change.cells::containsKey)
+                    .ifPresent(rewrite -> excuses.add(new Excuse(ProductExemption.KEPT_RESEALING, rewrite)));
+        }
         devices.harmed.check();
         devices.checkSecrets();
         Values served = product.plain(MAIN);
-        product.root().reconcilers().targets(PUSH, TargetQuery.ALL).stream()
-                .filter(target -> target.state() == TargetStatus.State.APPLIED)
-                .forEach(target -> devices.checkApplied(served, target.path()));
+        Set<String> pending = new TreeSet<>();
+        for (TargetStatus target : product.root().reconcilers().targets(PUSH, TargetQuery.ALL)) {
+            if (target.state() == TargetStatus.State.APPLIED) {
+                devices.checkApplied(served, target.path());
+            } else {
+                pending.add(target.path());
+                if (secrets.isRewrittenIn(step.number(), AddressedDevices.cellsOf(served, target.path())::contains)) {
+                    resealed.add(target.path());
+                }
+            }
+        }
+        resealed.retainAll(pending);
         Map<String, Values> branches = new TreeMap<>(Map.of(MAIN, served));
         User.TEAMS.forEach(team -> branches.put(team.branch(), product.plain(team.branch())));
-        boolean mayOnlyReseal = admin.mayHavePrunedResealing()
-                || EnumSet.of(Action.APPLY, Action.MERGE, Action.LAND).contains(step.action());
-        boolean hasResealed = history.steps(change -> (mayOnlyReseal && change.cells.isEmpty())
-                        || (change.reseals && cannotCompareSecrets(change.author)))
-                .contains(step.number());
         return new Result(
                 step,
                 ending,
                 branches,
-                history.steps(change -> change.hasArrived && !change.isWaiting),
-                history.steps(change -> change.isWaiting),
-                history.rollbacks(),
-                hasResealed,
-                history.hasResealedByRollback());
+                history.steps(change -> change.awaitsReconciler && change.isWaiting),
+                history.steps(change -> change.awaitsReconciler && change.isTakenBack),
+                pending,
+                Set.copyOf(resealed),
+                rolledBack.stream().anyMatch(this::needsWave),
+                List.copyOf(excuses));
+    }
+
+    /** Notes the limits that a successful step may have met. */
+    private void noteLimits(Step step) {
+        switch (step.action()) {
+            case REKEY -> {
+                lastRekey = step.number();
+                product.root()
+                        .reconcilers()
+                        .targets(PUSH, TargetQuery.PENDING)
+                        .forEach(target -> resealed.add(target.path()));
+            }
+            case UNDO -> {
+                if (history.hasChangedNoValue(step)) {
+                    secrets.whyMistaken(
+                                    step.user(),
+                                    cell -> cell.isWithin(step.team().site()))
+                            .ifPresent(limit -> excuses.add(new Excuse(limit, step.number())));
+                }
+            }
+            case PROPOSE -> {
+                if (lastRekey > 0
+                        && tree.merging(step.team().branch(), MAIN).required().isEmpty()) {
+                    excuses.add(new Excuse(ProductExemption.EMPTY_PROPOSAL, step.number()));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    /** Returns whether a rollback has restored a secret from before a rekey, which waves take for a new value. */
+    private boolean needsWave(ServedHistory.Change rolledBack) {
+        return rolledBack.step.number() < lastRekey
+                && rolledBack.cells.keySet().stream().map(Cell::field).anyMatch(Cell.SECRET_FIELDS::contains)
+                && product.root().reconcilers().status(PUSH).rollouts() != null;
     }
 
     private Ending attempt(Step step) {
@@ -173,29 +237,28 @@ final class ProductRun {
             transcript.add("           refused: " + e.getMessage());
             boolean isFailure =
                     EnumSet.range(FaultKind.TOO_LARGE, FaultKind.INTERNAL).contains(RequestException.kindOf(e));
-            boolean isUnjust = isOwnWork(step)
-                    && RequestException.isForbidden(e)
-                    && !waitsForDeadline(e)
-                    && !namesProtectedDevice(e);
+            boolean isUnjust = RequestException.isForbidden(e)
+                    && isOwnWork(step)
+                    && !ProductExemption.UNCOVERED_SECRET.excuses(waitsForDeadline(e))
+                    && !ProductExemption.PROTECTED_HEIR.excuses(namesProtectedDevice(e));
             Promise.REFUSALS_ARE_SOUND.check(!isFailure && !isUnjust, e);
-            if (!(e instanceof MergeConflictException conflict) || mayMisjudgeSecrets(step.user(), conflict)) {
+            if (!(e instanceof MergeConflictException refusal)) {
                 return Ending.REFUSED;
             }
-            return product.unmarkedSecrets(MAIN).isEmpty() ? Ending.CONFLICT : Ending.UNMARKED_CONFLICT;
+            List<Optional<ProductExemption>> limits = refusal.conflicts().stream()
+                    .map(conflict -> secrets.whyMistaken(step.user(), cell -> isAt(conflict, cell)))
+                    .toList();
+            if (limits.stream().allMatch(Optional::isPresent)) {
+                limits.forEach(limit -> excuses.add(new Excuse(limit.orElseThrow(), step.number())));
+            }
+            return Ending.CONFLICT;
         }
     }
 
-    /** Returns whether a conflict may be one of equal secrets, which only the private key can recognise. */
-    private boolean mayMisjudgeSecrets(User user, MergeConflictException refusal) {
-        boolean isOnSecrets = refusal.conflicts().stream()
-                .allMatch(conflict -> conflict.field().isEmpty() || Cell.SECRET_FIELDS.contains(conflict.field()));
-        return isOnSecrets && cannotCompareSecrets(user);
-    }
-
-    private boolean cannotCompareSecrets(User user) {
-        return user == User.B
-                && (admin.mayHavePrunedResealing()
-                        || (admin.hasChangedSchemaOf(MAIN) && history.hasBroughtBackASecret()));
+    private static boolean isAt(Conflict conflict, Cell cell) {
+        return conflict.field().isEmpty()
+                ? cell.isWithin(conflict.path())
+                : cell.equals(new Cell(conflict.path(), conflict.field()));
     }
 
     /** Returns whether a write is refused only until a waiting commit is decided, whose rollback could uncover a secret. */
@@ -214,7 +277,9 @@ final class ProductRun {
         return step.user() == step.team()
                 && switch (step.action()) {
                     case SET, SET_INHERITED, ADD, REMOVE, EXPORT, APPLY -> true;
-                    case CATCH_UP -> !admin.hasChangedSchemaOf(step.team().branch());
+                    case CATCH_UP ->
+                        !ProductExemption.OWN_SCHEMA.excuses(
+                                admin.hasChangedSchemaOf(step.team().branch()));
                     default -> false;
                 };
     }
@@ -295,16 +360,19 @@ final class ProductRun {
         }
         admin.restartEarlierPrograms();
         admin.setUnmarkedSecretsAgain();
-        product.plain(MAIN).sharingAnAddress().forEach(product.root()::remove);
+        for (String twin : product.plain(MAIN).sharingAnAddress()) {
+            ProductExemption.TWIN_NODE.use();
+            product.root().remove(twin);
+        }
         devices.connectAll();
         devices.acceptAll();
         Reconcilers reconcilers = product.root().reconcilers();
         reconcilers.resume(PUSH);
         // A retry of all targets would hide the ones that wrongly count as applied.
         reconcilers.targets(PUSH, TargetQuery.PENDING).stream()
-                .filter(target -> target.state() == TargetStatus.State.FAILED)
+                .filter(target -> ProductExemption.FINAL_RETRY.excuses(target.state() == TargetStatus.State.FAILED))
                 .forEach(target -> reconcilers.retry(PUSH, target.path()));
-        if (!reconcilers.halted().isEmpty()) {
+        if (ProductExemption.FINAL_RETRY.excuses(!reconcilers.halted().isEmpty())) {
             reconcilers.retryAll(PUSH);
         }
         for (int i = 0; i < 100 && !reconcilers.status(PUSH).hasArrived(); i++) {

@@ -5,11 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>A seed gives a script. It leaves out some kinds of steps, so that the others meet more often.
  *   <li>A {@link ProductRun} executes the script, and checks each step.
- *   <li>A second run omits the upkeep and the steps that were refused, and must have the same values after each step.
+ *   <li>A second run omits the upkeep and the steps that were refused, and must have the same plain values after each step.
+ *   <li>If the runs differ with an {@link Excuse}, both are repeated without the excused step, until they are equal to their end.
  *   <li>A script that fails loses steps for as long as it still breaks the same promise.
  * </ol>
  */
@@ -97,8 +100,15 @@ final class ProductSimulation {
             results.stream()
                     .filter(result -> result.ending() == ProductRun.Ending.DONE)
                     .forEach(result -> succeeded.add(result.step().action()));
-            if (script.stream().anyMatch(step -> step.action().isUpkeep())) {
-                compareWithoutUpkeep(results);
+            Set<Integer> excused = new HashSet<>();
+            for (Optional<Excuse> found = compareWithoutUpkeep(results);
+                    found.isPresent();
+                    found = compareWithoutUpkeep(results)) {
+                Excuse excuse = found.get();
+                Promise.UPKEEP_IS_INVISIBLE.check(excused.add(excuse.step()), "the runs still differ despite", excuse);
+                excuse.exemption().use();
+                commands.clear();
+                results = ProductRun.run(omitting(script, step -> excused.contains(step.number())), folder, commands);
             }
             return null;
         } catch (AssertionError e) {
@@ -107,63 +117,34 @@ final class ProductSimulation {
     }
 
     /** A conflict is not a clear refusal, since it blames a change that nobody has made. So the second run must have it too. */
-    private void compareWithoutUpkeep(List<ProductRun.Result> results) throws InterruptedException, IOException {
-        List<Step> script = results.stream()
-                .map(result -> result.step().action().isUpkeep() || result.ending() == ProductRun.Ending.REFUSED
-                        ? new Step(result.step().number(), Action.WAIT, 0)
-                        : result.step())
-                .toList();
-        List<ProductRun.Result> undisturbed = ProductRun.run(script, folder, new ArrayList<>());
-        for (int i = 0; i < results.size(); i++) {
-            ProductRun.Result other = undisturbed.get(i);
-            if (!results.get(i).arrived().containsAll(other.arrived())) {
-                return; // a rekey can cost a due target one more call, which a commit then waits for
-            }
-            if (hasRekeyed(results.subList(0, i))
-                    && other.rollbacks().stream()
-                            .map(Step::number)
-                            .anyMatch(results.get(i).waiting()::contains)) {
-                return; // a restored secret then takes a wave, which delays the halt of the next commit
-            }
-            if (EnumSet.of(other.ending(), results.get(i).ending())
-                    .equals(EnumSet.of(ProductRun.Ending.UNMARKED_CONFLICT, ProductRun.Ending.DONE))) {
-                return; // without the mark, each sealed text is a value of its own
-            }
-            if (other.step().action() == Action.UNDO && results.get(i).hasResealedByRollback()) {
-                return; // the log shows the new text as a change, which the undo may take back
-            }
-            results.get(i).branches().forEach((branch, values) -> {
-                Map<Cell, String> differences =
-                        values.changesTo(Objects.requireNonNull(other.branches().get(branch)));
-                Promise.UPKEEP_IS_INVISIBLE.check(
-                        differences.isEmpty(),
-                        "without upkeep, step",
-                        other.step().number(),
-                        "ends as",
-                        other.ending(),
-                        "and leaves on",
-                        branch,
-                        differences);
-            });
-            if (other.step().action() == Action.PROPOSE && other.ending() == ProductRun.Ending.REFUSED) {
-                return; // the branch had nothing to propose but its merge of a rekey
-            }
-            // Undos and rollbacks count a new text as a change, and see which of two equal deadlines came first.
-            if ((results.get(i).hasResealed() && !other.hasResealed())
-                    || isReordered(results.get(i).rollbacks(), other.rollbacks())) {
-                return;
+    private Optional<Excuse> compareWithoutUpkeep(List<ProductRun.Result> results)
+            throws InterruptedException, IOException {
+        List<Step> script = results.stream().map(ProductRun.Result::step).toList();
+        Set<Step> omitted = new HashSet<>();
+        boolean hasUpkeep = false;
+        for (ProductRun.Result result : results) {
+            if (result.step().action().isUpkeep()) {
+                hasUpkeep = true;
+                omitted.add(result.step());
+            } else if (result.ending() == ProductRun.Ending.REFUSED) {
+                omitted.add(result.step());
+                if (hasUpkeep) {
+                    ProductExemption.REFUSAL_AFTER_UPKEEP.use();
+                }
             }
         }
+        if (!hasUpkeep) {
+            return Optional.empty();
+        }
+        List<Step> undisturbed = omitting(script, omitted::contains);
+        return new UpkeepComparison(results, ProductRun.run(undisturbed, folder, new ArrayList<>())).check();
     }
 
-    private static boolean hasRekeyed(List<ProductRun.Result> results) {
-        return results.stream()
-                .anyMatch(
-                        result -> result.step().action() == Action.REKEY && result.ending() == ProductRun.Ending.DONE);
-    }
-
-    private static boolean isReordered(List<Step> one, List<Step> other) {
-        return !one.equals(other) && Set.copyOf(one).equals(Set.copyOf(other));
+    /** Returns a script in which only time passes instead of some steps. */
+    private static List<Step> omitting(List<Step> script, Predicate<Step> isOmitted) {
+        return script.stream()
+                .map(step -> isOmitted.test(step) ? new Step(step.number(), Action.WAIT, 0) : step)
+                .toList();
     }
 
     /** Returns the failure of a script from which no further step can be left out. */

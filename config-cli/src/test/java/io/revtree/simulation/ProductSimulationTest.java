@@ -2,6 +2,7 @@ package io.revtree.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.revtree.ExemptionTable;
 import io.revtree.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,20 +22,28 @@ class ProductSimulationTest {
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // for any number of seeds; the scheduler ends a run that hangs
-    void allPromisesHoldWhereFeaturesMeet(@TempDir Path folder) throws InterruptedException, IOException {
+    void allPromisesHoldWhereFeaturesMeet(@TempDir Path folder) throws Exception {
         ProductSimulation simulation = new ProductSimulation(folder);
+        ExemptionTable exemptions = new ExemptionTable("the whole product", ProductExemption.values());
         for (long seed = FROM; seed < FROM + SEEDS; seed++) {
             List<Step> script = ProductSimulation.script(seed);
-            ProductSimulation.Failure failure = simulation.run(script);
-            if (failure != null) {
-                ProductSimulation.Failure shortest = simulation.shrink(script, failure);
-                throw new AssertionError("-Drevtree.sim.seed=" + seed + " fails:\n" + shortest, shortest.cause());
-            }
+            String name = "-Drevtree.sim.seed=" + seed;
+            exemptions.run(seed, () -> check(simulation, script, name));
         }
+        exemptions.print();
         if (SEEDS >= 60) {
             assertThat(simulation.succeeded())
                     .as("steps that are not always refused")
                     .contains(Action.values());
+        }
+    }
+
+    private static void check(ProductSimulation simulation, List<Step> script, String name)
+            throws InterruptedException, IOException {
+        ProductSimulation.Failure failure = simulation.run(script);
+        if (failure != null) {
+            ProductSimulation.Failure shortest = simulation.shrink(script, failure);
+            throw new AssertionError(name + " fails:\n" + shortest, shortest.cause());
         }
     }
 }

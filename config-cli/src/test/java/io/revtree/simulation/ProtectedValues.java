@@ -46,13 +46,12 @@ final class ProtectedValues {
      */
     void checkRollbacks(
             Values before, Values after, List<ServedHistory.Change> latest, List<ServedHistory.Change> all) {
-        if (latest.stream().anyMatch(overridden::contains)) {
-            return;
-        }
+        boolean isOverridden = latest.stream().anyMatch(overridden::contains);
         of(before)
                 .changesTo(of(after))
                 .forEach((cell, value) -> Promise.REVIEW_IS_NOT_PASSED.check(
-                        all.stream().anyMatch(change -> change.isTakenBack && announces(change, cell, value)),
+                        all.stream().anyMatch(change -> change.isTakenBack && announces(change, cell, value))
+                                || ProductExemption.OVERRIDDEN_PROTECTION.excuses(isOverridden),
                         "the rollback of",
                         latest,
                         "has changed",

@@ -126,7 +126,8 @@ final class PullingHosts {
         JsonObject input;
         try {
             input = call.input();
-        } catch (SecretException e) { // a sealed text without the mark
+        } catch (SecretException e) {
+            ProductExemption.UNMARKED_SECRET.use();
             call.fail(e);
             return;
         }
@@ -167,7 +168,8 @@ final class PullingHosts {
     void finish() {
         harmed.stopWatching();
         work();
-        if (product.root().reconcilers().halted().contains(PULL)) {
+        if (ProductExemption.FINAL_RETRY.excuses(
+                product.root().reconcilers().halted().contains(PULL))) {
             product.root().reconcilers().retryAll(PULL);
         }
         for (int i = 0; isOn && !product.root().reconcilers().status(PULL).hasArrived(); i++) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** The commits that users have made on the served branch, and the checks of their rollbacks and confirmations. */
 final class ServedHistory {
@@ -23,7 +22,7 @@ final class ServedHistory {
         final Values after;
         final Map<Cell, String> cells;
         final Set<String> readers;
-        boolean reseals;
+        final boolean awaitsReconciler;
         boolean isWaiting;
         boolean isTakenBack;
         boolean hasArrived;
@@ -37,6 +36,8 @@ final class ServedHistory {
             this.cells = before.changesTo(after);
             this.readers = readers;
             this.isWaiting = outcome.deadline() != null;
+            this.awaitsReconciler =
+                    outcome.deadline() != null && outcome.deadline().reconciler() != null;
         }
 
         private boolean isRemoval() {
@@ -53,21 +54,20 @@ final class ServedHistory {
 
     private final Installation product;
     private final AddressedDevices devices;
+    private final SecretHistory secrets;
     private final List<Change> changes = new ArrayList<>();
-    private final List<Step> rollbacks = new ArrayList<>();
     private Values head;
-    private boolean hasResealedByRollback;
 
-    ServedHistory(Installation product, AddressedDevices devices) {
+    ServedHistory(Installation product, AddressedDevices devices, SecretHistory secrets) {
         this.product = product;
         this.devices = devices;
+        this.secrets = secrets;
         this.protectedValues = new ProtectedValues(product.policy.protectsDevice());
         this.head = product.plain(Installation.MAIN);
     }
 
     void add(Step step, User author, Outcome outcome, Values after) {
         Change change = new Change(step, author, outcome, head, after, devices.readers());
-        change.reseals = step.action() == Action.APPLY && product.reseals(change.commit);
         protectedValues.checkWrite(change, outcome, waiting());
         changes.add(change);
         head = after;
@@ -79,39 +79,34 @@ final class ServedHistory {
         head = product.plain(Installation.MAIN);
     }
 
+    /** Returns the commits that a step may name. One that only reseals is not among them, since a run without rekeys lacks it. */
+    private List<Change> ofValues() {
+        return changes.stream().filter(change -> !change.cells.isEmpty()).toList();
+    }
+
     List<Change> latest() {
-        return changes.subList(Math.max(0, changes.size() - 6), changes.size());
+        List<Change> all = ofValues();
+        return all.subList(Math.max(0, all.size() - 6), all.size());
+    }
+
+    List<Change> decidable() {
+        return ofValues().stream().filter(change -> change.isWaiting).toList();
+    }
+
+    boolean hasChangedNoValue(Step step) {
+        return changes.stream().anyMatch(change -> change.step.equals(step) && change.cells.isEmpty());
     }
 
     List<Change> waiting() {
         return changes.stream().filter(change -> change.isWaiting).toList();
     }
 
-    /** Returns the numbers of the steps whose commits have a property. */
-    Set<Integer> steps(Predicate<Change> property) {
-        return changes.stream()
+    /** Returns the numbers of the steps whose commits have changed values, and have a property. */
+    List<Integer> steps(Predicate<Change> property) {
+        return ofValues().stream()
                 .filter(property)
                 .map(change -> change.step.number())
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns the steps whose commits were taken back, in the order of their rollbacks. */
-    List<Step> rollbacks() {
-        return List.copyOf(rollbacks);
-    }
-
-    /** Returns whether an earlier secret has returned. If it was sealed anew for that, only the private key recognises it. */
-    boolean hasBroughtBackASecret() {
-        return changes.stream()
-                .filter(change -> change.isTakenBack
-                        || Set.of(Action.UNDO, Action.RESTORE, Action.REVERT).contains(change.step.action()))
-                .flatMap(change -> change.cells.keySet().stream())
-                .anyMatch(cell -> Cell.SECRET_FIELDS.contains(cell.field()));
-    }
-
-    /** Returns whether a rollback has given a secret another text of the same value. It must not tell that the two are equal. */
-    boolean hasResealedByRollback() {
-        return hasResealedByRollback;
+                .toList();
     }
 
     boolean isTakenBack(Step step) {
@@ -140,8 +135,8 @@ final class ServedHistory {
                         "and the writer is not told"));
     }
 
-    /** Checks all that has happened without a write of a user since the last call. */
-    void check() {
+    /** Checks all that has happened without a write of a user since the last call, and returns the commits that were rolled back. */
+    List<Change> check() {
         Map<Long, Change> byRollback = new TreeMap<>();
         for (Change change : waiting()) {
             DeadlineStatus status = product.root().confirmations().status(change.commit);
@@ -150,7 +145,6 @@ final class ServedHistory {
             change.isTakenBack = status.state() == DeadlineStatus.State.TAKEN_BACK;
             change.hasArrived |= ("applied by " + Installation.PUSH).equals(status.reason());
             if (change.isTakenBack) {
-                hasResealedByRollback |= product.reseals(String.valueOf(status.result()));
                 byRollback.put(
                         product.root()
                                 .at(String.valueOf(status.result()))
@@ -160,7 +154,6 @@ final class ServedHistory {
             }
         }
         List<Change> takenBack = List.copyOf(byRollback.values());
-        takenBack.forEach(change -> rollbacks.add(change.step));
         Values before = head;
         head = product.plain(Installation.MAIN);
         if (takenBack.stream().anyMatch(Change::isRemoval)) {
@@ -178,6 +171,7 @@ final class ServedHistory {
                     .isComplete();
         }
         changes.stream().filter(change -> change.hasArrived).forEach(this::checkReceived);
+        return takenBack;
     }
 
     private boolean wasTakenBack(Cell cell) {
@@ -192,9 +186,17 @@ final class ServedHistory {
                             && other.step.action() != Action.MOVE
                             && other.cells.containsValue(value));
             boolean isUnique =
-                    takenBack.step.action() == Action.SET && !cell.field().equals("vlan") && !isWrittenAgain;
+                    takenBack.step.action() == Action.SET && !cell.field().equals("vlan");
             Promise.TAKEN_BACK_WHOLE.check(
-                    !isUnique || !head.cells().containsValue(value), takenBack, "was taken back, but left", value);
+                    !isUnique
+                            || !head.cells().containsValue(value)
+                            || ProductExemption.REWRITTEN_VALUE.excuses(isWrittenAgain)
+                            || ProductExemption.KEPT_RESEALING.excuses(
+                                    secrets.rewriteAfter(takenBack.step.number(), cell::equals)
+                                            .isPresent()),
+                    takenBack,
+                    "was taken back, but left",
+                    value);
         });
     }
 
@@ -217,12 +219,14 @@ final class ServedHistory {
                     .isEmpty();
             for (Cell cell : AddressedDevices.cellsOf(change.after, path)) {
                 Promise.CONFIRMED_IS_TRUE.check(
-                        !isSameNode
-                                || !head.devices().contains(path)
-                                || !(cell.isWithin(path) || change.readers.contains(path))
-                                || origin(cell).orElse(null) != change
-                                || isOverriddenAfter(change, path, cell)
-                                || devices.hasReceived(address, cell.field(), change.after.get(cell)),
+                        !change.cells.containsKey(cell)
+                                || devices.hasReceived(address, cell.field(), change.after.get(cell))
+                                || ProductExemption.REPLACED_NODE.excuses(
+                                        !isSameNode || !head.devices().contains(path))
+                                || ProductExemption.SUPERSEDED_VALUE.excuses(
+                                        origin(cell).orElse(null) != change || isOverriddenAfter(change, path, cell))
+                                || ProductExemption.UNREAD_LAYER.excuses(
+                                        !cell.isWithin(path) && !change.readers.contains(path)),
                         change,
                         "counts as applied, but",
                         address,

@@ -83,7 +83,10 @@ record Step(int number, Action action, long seed) {
         return team().site() + "/devs/" + choose("letter", List.of("c", "m", "x")) + number;
     }
 
-    /** Returns a deadline for some steps. It ends well between two steps, so that the order of threads decides no outcome. */
+    /**
+     * Returns a deadline for some steps. It ends well between two steps, and after those of earlier steps that end there too, so that the
+     * order of threads decides no outcome.
+     */
     @Nullable
     Deadline deadline() {
         if (!chance("deadline", 45)) {
@@ -91,7 +94,7 @@ record Step(int number, Action action, long seed) {
         }
         Duration within = ProductRun.STEP_TIME
                 .multipliedBy(choose("steps", List.of(1, 3, 6, 12)))
-                .minusSeconds(1);
+                .minusMillis(1_000 - 10L * number);
         return new Deadline(within, chance("applied", 45) ? Installation.PUSH : null);
     }
 }

@@ -140,7 +140,9 @@ final class TeamFolder {
                 : new Intent(
                         ownEdits,
                         (cell, value) -> value.equals(checkout.plain.get(cell))
-                                && (edits.containsKey(cell) || editedHere.contains(cell) || wasTakenBack(cell)));
+                                && (edits.containsKey(cell)
+                                        || editedHere.contains(cell)
+                                        || ProductExemption.REAPPLIED_EDIT.excuses(wasTakenBack(cell))));
 
         String command = "apply " + directory(step) + " --prune --allow-empty" + (isExact ? " --exact" : "");
         calls.write(

@@ -176,6 +176,7 @@ final class TreeCommands {
         Values tree = product.plain(step.branch());
         String from = step.device(tree);
         if (product.unmarkedSecrets(step.branch()).containsKey(new Cell(from, "pin"))) {
+            ProductExemption.UNMARKED_SECRET.use();
             throw new Step.Inapplicable(); // the manual says to set it again first
         }
         String to = step.newDevice();
@@ -230,7 +231,7 @@ final class TreeCommands {
     }
 
     void decide(Step step, boolean confirms) {
-        ServedHistory.Change change = step.choose("commit", history.waiting());
+        ServedHistory.Change change = step.choose("commit", history.decidable());
         User user = step.chance("author", 70) ? change.author : step.user();
         calls.log(step, user, (confirms ? "revtree confirm " : "revtree rollback ") + change);
         calls.ask(
