@@ -211,8 +211,7 @@ final class ProductRun {
                 }
             }
             case PROPOSE -> {
-                if (lastRekey > 0
-                        && tree.merging(step.team().branch(), MAIN).required().isEmpty()) {
+                if (lastRekey > 0 && proposals.proposesNoValue(step)) {
                     excuses.add(new Excuse(ProductExemption.EMPTY_PROPOSAL, step.number()));
                 }
             }

@@ -56,7 +56,7 @@ final class ProposalCommands {
         User user = step.user();
         String flags = CheckedCalls.flags(MAIN, step.deadline());
         Proposal proposal;
-        if (step.chance("of a branch", 40)) {
+        if (proposesBranch(step)) {
             calls.log(step, user, "revtree propose " + step.team().branch() + flags);
             proposal = calls.ask(
                     user, service -> service.proposals().propose(step.team().branch(), MAIN, "work", step.deadline()));
@@ -74,6 +74,16 @@ final class ProposalCommands {
             open.put(step.number(), proposal);
             comment(proposal.id());
         }
+    }
+
+    private static boolean proposesBranch(Step step) {
+        return step.chance("of a branch", 40);
+    }
+
+    /** Returns whether a step proposes a branch that has changed no value. */
+    boolean proposesNoValue(Step step) {
+        return proposesBranch(step)
+                && tree.merging(step.team().branch(), MAIN).required().isEmpty();
     }
 
     void amend(Step step) {
