@@ -230,7 +230,10 @@ final class AgentSimulation {
     }
 
     private void checkIsAlone(FetchedCall call) {
-        assertThat(numbers.add(call.number())).as("a new number").isTrue();
+        assertThat(numbers.add(call.number())
+                        || AgentExemption.REUSED_NUMBER.excuses(isRestored && call.config() == null))
+                .as("a new number")
+                .isTrue();
         unreported.removeIf(each -> AgentExemption.TIMED_OUT_CALL.excuses(
                 tree.scheduler.now() - each.askedNanos > TimeUnit.SECONDS.toNanos(CALL_SECONDS)));
         assertThat(unreported)
