@@ -116,7 +116,7 @@ record ScriptedOptions(
                                 "none",
                                 world.has(Feature.FREE_JSON) ? "vars.a.b" : "ring")
                         : null,
-                world.has(Feature.NATIVE_FORM) && world.chance(80) ? world.chance(60) : null,
+                (world.has(Feature.NATIVE_FORM) && world.chance(80)) ? world.chance(60) : null,
                 declares ? declared : null,
                 reads && world.chance(80),
                 hasAgents,
