@@ -106,6 +106,29 @@ class IdentityTest extends Campuses {
         assertThat(status(run.root).hasArrived()).isTrue();
     }
 
+    /** The new path is still admitted, and passes that permit on to the old one, which must not count as a new admission. */
+    @ParameterizedTest
+    @ValueSource(strings = {"mv a b", "replace a b"})
+    void theFailingRemovalOfAMoveBacksOffInItsWave(String move) {
+        Run run = new Run(create(0), "1,100%").take("put a 1, all, " + move + ", begin a, fail a, begin a, fail a");
+
+        assertThat(status(run.root, "a").state()).isEqualTo(TargetStatus.State.RETRYING);
+        assertThat(status(run.root, "a").attempts()).isEqualTo(2);
+        assertThat(run.finish()).isEqualTo("a>b b<a");
+        assertThat(status(run.root).hasArrived()).isTrue();
+    }
+
+    @Test
+    void theFailingRemovalOfAFreedMoveBacksOffInTheWaveOfItsNewPath() {
+        Run run = new Run(create(0), "1,100%").take("put a 1, all, mv a b, look");
+        assertThat(run.root.reconcilers().free("push", path("a")).freed()).isOne();
+
+        run.take("put b 1, begin a, fail a");
+
+        assertThat(status(run.root, "a").state()).isEqualTo(TargetStatus.State.RETRYING);
+        assertThat(run.finish()).endsWith("b<a");
+    }
+
     @Test
     void aCallOfAFrozenInstanceRepeatsTheHeir() {
         Run run = new Run(create(0), "none").take("put a 1, begin a");

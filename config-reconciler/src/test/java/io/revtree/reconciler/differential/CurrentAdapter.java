@@ -455,6 +455,11 @@ final class CurrentAdapter implements LedgerAdapter {
         }
 
         @Override
+        public boolean isOfMove() {
+            return call.movedTo() != null || call.movedFrom() != null;
+        }
+
+        @Override
         public Object facts() {
             return "as " + call.programPath() + " attempt " + call.attempt().count() + " certain "
                     + call.attempt().isCertain()

@@ -44,10 +44,12 @@ enum Feature {
     WRONG_OPTIONS(8),
     FREE_JSON(15),
     NEIGHBOURS(10),
-    ROLLOUTS_OF_RELEASE_04(8);
+    ROLLOUTS_OF_RELEASE_04(8),
+    /** With waves, a call of a move fails and is to be repeated. Release 0.5 repeats it without a backoff. */
+    BACKOFFS_OF_MOVES_IN_WAVES(80);
 
     /** The features whose behaviour differs from that of release 0.5 on purpose. No history has them. */
-    private static final Set<Feature> CHANGED = Set.of();
+    private static final Set<Feature> CHANGED = Set.of(BACKOFFS_OF_MOVES_IN_WAVES);
 
     private final int percent;
 

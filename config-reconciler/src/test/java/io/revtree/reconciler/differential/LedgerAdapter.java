@@ -134,6 +134,8 @@ interface LedgerAdapter {
 
         boolean mayBeAbsent();
 
+        boolean isOfMove();
+
         /** Returns the attempt, the moves and the other facts beside the states. */
         Object facts();
 

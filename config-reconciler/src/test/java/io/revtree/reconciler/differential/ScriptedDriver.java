@@ -109,7 +109,11 @@ final class ScriptedDriver implements ScriptedInstance.Calls {
         return steps -> steps.succeeded(call);
     }
 
-    private Consumer<RoundSteps> failure(Input call, String error, @Nullable Duration backoff, boolean isOfDevice) {
+    private Consumer<RoundSteps> failure(
+            Input call, String error, @Nullable Duration usualBackoff, boolean isOfDevice) {
+        boolean mayBackOff =
+                !call.isOfMove() || !world.has(Feature.WAVES) || world.has(Feature.BACKOFFS_OF_MOVES_IN_WAVES);
+        Duration backoff = mayBackOff ? usualBackoff : null;
         transcript.action("failed", call.path(), error, HistoryTranscript.text(backoff), isOfDevice);
         return steps -> steps.failed(call, error, backoff, isOfDevice);
     }

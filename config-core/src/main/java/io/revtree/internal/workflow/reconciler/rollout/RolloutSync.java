@@ -271,9 +271,12 @@ public final class RolloutSync {
             CallPermit permit = target == null ? CallPermit.HELD : row.isRunning() ? permit(target.stage()) : weakest;
             // The planner does not know a mere repetition, which keeps its permit unless a wave takes the target.
             if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !search.isRepetition(row))) {
-                // A wave must not wait for the end of a backoff, or for a target that only a retry would call.
-                boolean needsRetry =
-                        permit == CallPermit.ADMITTED && (row.isStuck() || row.call() instanceof CallState.BackingOff);
+                // A target that enters a wave is called at once. One that only shares the permit of a partner keeps its
+                // backoff, or each
+                // failure of a move's removal would be followed by the next call.
+                boolean entersWave =
+                        permit == CallPermit.ADMITTED && target != null && target.stage() instanceof WaveStage.Admitted;
+                boolean needsRetry = entersWave && (row.isStuck() || row.call() instanceof CallState.BackingOff);
                 records.putPermitted((needsRetry ? row.after(new TargetEvent.Retried()) : row)
                         .after(new TargetEvent.Permitted(permit)));
             }
