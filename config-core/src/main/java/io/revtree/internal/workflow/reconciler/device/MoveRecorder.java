@@ -36,7 +36,7 @@ public final class MoveRecorder {
     /**
      * Records moves that happen all at once, and returns the paths whose states have changed.
      *
-     * @param destinations see {@link MoveHistory#since}
+     * @param destinations the new path of each node that has moved, by its old path; {@link MoveHistory#GONE} if it was deleted afterwards
      * @param contents returns the state of a target before the moves; empty if it is unknown
      */
     public List<String> record(Map<String, String> destinations, Function<String, ByteString> contents) {
@@ -59,7 +59,7 @@ public final class MoveRecorder {
             if (!from.isEmpty() && !to.equals(GONE)) {
                 CallResult last = PendingMoves.holdsDevice(records, path) ? records.result(path) : null;
                 long added = last == null ? state(path).added() : last.added();
-                // The commits that the device lacked at its old path have not arrived until the new path is applied.
+                // The new path takes over the commits that the device lacks, so that these keep waiting for it.
                 arrivals.add(() -> note(
                         to,
                         new TargetEvent.MovedFrom(
@@ -72,25 +72,33 @@ public final class MoveRecorder {
         return List.copyOf(edited.keySet());
     }
 
-    /** Lets a node leave a path. Returns the path by which the driver knows its device; empty if no device has to move. */
+    /**
+     * Lets a node leave a path for a destination, which may be {@link MoveHistory#GONE}. Returns the path that the driver is to be told as the
+     * source of the move; empty if the destination needs no move.
+     */
     private String leave(String path, String to, Function<String, ByteString> contents) {
         if (PendingMoves.holdsDevice(records, path)) {
+            // The usual case. If the node had itself only just moved here, and its call has begun, that earlier move is
+            // over.
             note(path, new TargetEvent.MovedTo(to));
-            note(path, new TargetEvent.MovedOn(null));
+            note(path, new TargetEvent.MovedOn(/* stray= */ null));
             return path;
         }
-        TargetState old = records.pending(path);
-        if (old == null || old.move().from().isEmpty()) {
-            return "";
+        String source = records.state(path).move().from();
+        if (source.isEmpty()) {
+            return ""; // the node has had no call, so it has no device yet
         }
-        // The node had not arrived here yet. If the removal at its source is done, the device is unwiped, and belongs
-        // to no path.
-        boolean isSourceRemoved = !records.state(old.move().from()).move().to().equals(path);
-        note(path, new TargetEvent.MovedOn(isSourceRemoved && to.equals(GONE) ? contents.apply(path) : null));
-        if (old.move().from().equals(to)) {
-            return isSourceRemoved ? path : "";
+        // The node was on its way here from a source, and has had no call here. The stored source tells how far that
+        // move has come.
+        if (records.state(source).move().to().equals(path)) {
+            // The device is still at the source. It moves from there, or stays if the node has gone back.
+            note(path, new TargetEvent.MovedOn(/* stray= */ null));
+            return source.equals(to) ? "" : source;
         }
-        return old.move().from();
+        // The driver has removed the source, and spared the device for this path. If the node is gone, the device must
+        // still be wiped. If it has gone back, the driver sees a move from here.
+        note(path, new TargetEvent.MovedOn(to.equals(GONE) ? contents.apply(path) : null));
+        return source.equals(to) ? path : source;
     }
 
     private void note(String path, TargetEvent event) {

@@ -62,7 +62,7 @@ public final class AgentEdit {
     }
 
     /**
-     * Begins calls for the first targets that have none, as far as the slots go.
+     * Begins calls for the first targets that have none, as far as the concurrency allows.
      *
      * @param fallBacks returns the time after which the agent of a target falls back; zero for never
      */
@@ -74,8 +74,9 @@ public final class AgentEdit {
                         settings.limits().concurrency()
                                 - records.targets().counts().fetched()))
                 .toList();
+        // An agent that falls back needs time for that too, which it never does after a removal or a rollback.
         Duration timeout = settings.limits().timeout().plus(TRANSIT);
-        var state = new CallState.Fetched(
+        var fetched = new CallState.Fetched(
                 RecordIds.bytes(edit.head().commit().id()),
                 edit.head().birth(),
                 settings.reads(),
@@ -87,7 +88,7 @@ public final class AgentEdit {
                 call -> call.isRemoved() || isRollback.test(call)
                         ? timeout
                         : timeout.plus(fallBacks.apply(call.path())),
-                state);
+                fetched);
         records.counter()
                 .countForRate(begun.stream()
                         .filter(call -> !records.state(call.path()).isUrgent())
@@ -98,8 +99,8 @@ public final class AgentEdit {
     }
 
     /**
-     * Notes which kind of agent gets a call that has begun, or else fails the call and returns false. An agent that has lost its file or its
-     * program would report a success of which the service knows nothing.
+     * Checks that a call which has begun may go to an agent, and returns true; otherwise it fails the call. An agent writes a file, runs a
+     * program, or both. If it was restarted without one of these, it would report a success although nothing on its host has changed.
      */
     public boolean handOver(Assignment call, AgentStatement agent) {
         String path = call.path();
@@ -123,39 +124,24 @@ public final class AgentEdit {
 
         TargetState row = records.state(path);
         CallResult last = records.result(path);
-        boolean isOpen = row.isRunning(number);
+        boolean isRunning = row.isRunning(number);
         boolean isLast = last != null && last.agentCall().number() == number;
-        if (isOpen && call != null) { // the usual case
-            switch (ending) {
-                case APPLIED -> calls.succeeded(call);
-                case REFUSED -> calls.failed(call, error, null, true);
-                case FELL_BACK -> {
-                    calls.failed(call, FELL_BACK, null, true);
-                    fellBack(path, Objects.requireNonNull(records.result(path)));
-                }
-                case FAILED, UNREPORTED ->
-                    calls.failed(
-                            call,
-                            error,
-                            settings.limits().backoffAfter(call.attempt().count()),
-                            isOfDevice);
-            }
+        if (isRunning && call != null) {
+            endRunning(call, ending, error, isOfDevice);
         } else if (last != null && isLast && last.agentCall().ending() == ending) {
             return true; // a repeated report
-        } else if (last != null
-                && isLast
-                && ending == CallEnding.FELL_BACK
-                && (!row.isRunning() || edit.head().isSameFor(path, last.input()))) {
+        } else if (last != null && isLast && ending == CallEnding.FELL_BACK && !runsNewerState(row, last)) {
             // The agent has undone a call whose end is recorded already.
             fellBack(path, last);
             edit.rollouts().ifPresent(sync -> sync.fellBack(path, last.firstCommit()));
+        } else if (isRunning) {
+            // Without its input, the call can have no result. The agent will still name it in its next request.
+            records.put(calls.withoutLostCall(row));
+            records.agents().noteUnrecordedCalls(path, number);
+            return false;
         } else {
-            // The report cannot count: its input is gone, or it is for an older call, which may have overwritten a
-            // newer state.
-            if (isOpen) {
-                records.put(calls.withoutLostCall(row));
-                records.agents().noteUnrecordedCalls(path, number);
-            } else if (ending != CallEnding.UNREPORTED) {
+            // The report is for an older call, which may have overwritten a newer state.
+            if (ending != CallEnding.UNREPORTED) {
                 markStateUnknown(path);
             }
             return false;
@@ -164,7 +150,29 @@ public final class AgentEdit {
         return true;
     }
 
-    /** Keeps the number and the commit of a call that has ended, by which its agent's next request is checked. */
+    private void endRunning(Assignment call, CallEnding ending, String error, boolean isOfDevice) {
+        switch (ending) {
+            case APPLIED -> calls.succeeded(call);
+            case REFUSED -> calls.failed(call, error, /* backoff= */ null, /* isOfDevice= */ true);
+            case FELL_BACK -> {
+                calls.failed(call, FELL_BACK, /* backoff= */ null, /* isOfDevice= */ true);
+                fellBack(call.path(), Objects.requireNonNull(records.result(call.path())));
+            }
+            case FAILED, UNREPORTED ->
+                calls.failed(
+                        call,
+                        error,
+                        settings.limits().backoffAfter(call.attempt().count()),
+                        isOfDevice);
+        }
+    }
+
+    /** Returns whether a call is running while the head differs from the last one. Its state must not be blamed for the failure of that one. */
+    private boolean runsNewerState(TargetState row, CallResult last) {
+        return row.isRunning() && !edit.head().isSameFor(row.path(), last.input());
+    }
+
+    /** Keeps the number and the commit of a call that has ended, with which {@link StatementCheck} compares the agent's next request. */
     private void noteEnded(String path, long number, @Nullable Assignment call, CallEnding ending) {
         CallResult result = records.result(path);
         if (result != null) {
@@ -172,26 +180,29 @@ public final class AgentEdit {
                     ? result.agentCall().commit()
                     : StatementCheck.shortened(call.commit().toString());
             records.results().replace(result.with(new CallResult.AgentCall(number, commit, ending)));
-        } else if (records.pending(path) != null) { // the node has returned during its removal
+        } else if (records.pending(path) != null) {
+            // A removal leaves no result, but its node has returned meanwhile, so the agent will ask again.
             records.agents().noteUnrecordedCalls(path, number);
         }
-        long retried = records.agents().callFacts(path).retriedAfter();
-        if (retried != 0 && number > retried && ending != CallEnding.UNREPORTED) {
-            records.agents().noteRetry(path, 0);
+        // An operator's retry overrules the agent's statements until it has reported a later call.
+        long retriedAfter = records.agents().callFacts(path).retriedAfter();
+        if (retriedAfter != 0 && number > retriedAfter && ending != CallEnding.UNREPORTED) {
+            records.agents().endRetry(path);
         }
     }
 
     /** Turns the recorded end of a target's last call into a permanent failure. */
     private void fellBack(String path, CallResult last) {
         if (!last.hasFailed()) {
-            // The success has replaced the copy of the state to which the device has returned.
+            // The device is back at the state before this call. The ledger has no copy of that any more, so it knows no
+            // applied state.
             records.results().replace(last.withoutApplied().asFailureAfter(null));
         }
         records.put(edit.state(path)
                 .after(new TargetEvent.StateUnknown(last.firstCommit()))
                 .after(new TargetEvent.FellBack(
                         last.hasFailed() ? null : last.applied().content(),
-                        last.givenCommit() + 1,
+                        /* firstAfter= */ last.givenCommit() + 1,
                         edit.head().isSameFor(path, last.input()),
                         FELL_BACK,
                         now)));
@@ -204,20 +215,21 @@ public final class AgentEdit {
         }
     }
 
-    /** Notes that a device may have any state. A backoff, a permanent failure, a hold and a closed window stay in force. */
+    /** Notes that a device may have any state, so that it needs a call. */
     private void markStateUnknown(String path) {
         if (records.state(path).isDrifted()) {
-            records.put(records.state(path).after(new TargetEvent.Observed(null)));
+            // A drifted target would wait for a retry, so it is treated as an applied one.
+            records.put(records.state(path).after(new TargetEvent.Observed(/* drift= */ null)));
         }
-        TargetState row = records.pending(path);
-        if (row == null && records.result(path) == null) {
-            return;
+        TargetState row = records.state(path);
+        if (row.isApplied() && records.result(path) == null) {
+            return; // not a target
         }
-        // An applied target gets its state back at once, and a running call is repeated. Others wait as they do now.
-        if (row == null ? records.clock(now).isWindowOpen() : row.isRunning()) {
+        if (row.isRunning() || (row.isApplied() && records.clock(now).isWindowOpen())) {
             edit.restore(path);
         } else {
-            records.put(edit.state(path).after(new TargetEvent.StateUnknown(Long.MAX_VALUE)));
+            // The call still waits for the end of a backoff, a permanent failure, a hold or a closed window.
+            records.put(edit.state(path).after(TargetEvent.StateUnknown.LACKING_NO_COMMIT));
         }
     }
 

@@ -63,8 +63,9 @@ public final class CallRecorder {
             return List.of();
         }
         head.readAhead(paths, records);
-        // A target that is still recorded as running has lost its call. Its permit may be for a state that the head no
-        // longer has.
+        // A target that is still recorded as running has lost its call, as when its instance was killed. Its permit was
+        // given for the changes of that call, and a commit may have added others since. So with waves, the planner must
+        // first decide again.
         List<TargetState> lost = paths.stream()
                 .map(records::state)
                 .filter(row -> records.hasWaves() && row.isRunning())
@@ -117,7 +118,10 @@ public final class CallRecorder {
         return head.converted(path, content).size() != content.size();
     }
 
-    /** Returns a state without its running call, whose end will never be recorded. */
+    /**
+     * Returns a state without its running call, whose end will never be recorded. Nobody knows when that call has reached its device, so a
+     * removal may have come after any addition.
+     */
     TargetState withoutLostCall(TargetState old) {
         return old.call() instanceof CallState.Running open
                 ? old.after(
@@ -141,6 +145,7 @@ public final class CallRecorder {
         targets.rollouts().ifPresent(sync -> sync.ended(call.path(), OfDevice.CALL_SUCCEEDED));
     }
 
+    /** Returns the result of a success. If the schema has changed during the call, its copy of the target is converted and sealed anew. */
     private CallResult success(Assignment call) {
         CallResult result = result(call)
                 .with(new CallResult.AppliedState(
@@ -164,9 +169,10 @@ public final class CallRecorder {
         }
         String path = call.path();
         CallResult result = result(call).asFailureAfter(records.result(path));
+        // A path that has to be vacated needs a removal, whatever node the head has there.
         boolean isSame = head.isSameFor(old.move().vacates() ? Read.ABSENT : head.digest(path), result.input());
         var failure = new TargetEvent.Failed(
-                ending(call, result.input(), isSame, 0),
+                ending(call, result.input(), isSame, /* lowest= */ 0),
                 loss(old, call),
                 recordable(call, error),
                 now,
@@ -219,10 +225,10 @@ public final class CallRecorder {
         records.put(row.after(new TargetEvent.StateUnknown(firstAfter(call))).after(new TargetEvent.Retried()));
     }
 
-    /** Makes the present path of a late call's device due; returns false if the device has not moved. */
+    /** If the device of a late call has moved to a path of the head, makes that path due, and returns true. */
     private boolean repeatAtNewPath(Assignment call) {
-        String then = call.destination().isEmpty() ? call.path() : call.destination();
-        String path = comparison.whereIs(then, call.state().commit());
+        String calledPath = call.destination().isEmpty() ? call.path() : call.destination();
+        String path = comparison.whereIs(calledPath, call.state().commit());
         boolean hasMoved = !path.equals(MoveHistory.GONE) && !path.equals(call.path());
         if (hasMoved) {
             targets.repeat(path);
@@ -274,6 +280,7 @@ public final class CallRecorder {
         return !records.hasAgents() && call.isRemoved() && call.destination().isEmpty();
     }
 
+    /** Returns the event for a call without a success, whose state may have reached the device in part. */
     private TargetEvent.Lost loss(TargetState old, Assignment call) {
         ByteString state = hasOtherSchema(call)
                 ? resealer.sealed(call.path(), call.content(), call.state().era())
@@ -303,7 +310,7 @@ public final class CallRecorder {
                                 comparison.rollbackSince(call.path(), input, firstAfter(call))));
     }
 
-    /** Returns a result with the digests of a call, as they are under the schema of the head. */
+    /** Returns a result with the digests of a call, as they are under the schema of the head, and notes its {@link UnseenFields}. */
     private CallResult result(Assignment call) {
         TargetInput input = call.input();
         Set<String> unseen = UnseenFields.note(call, records);
@@ -316,6 +323,7 @@ public final class CallRecorder {
                 unseen);
     }
 
+    /** Returns an error, or a substitute if it may quote a value that has become a secret during the call. */
     private String recordable(Assignment call, String error) {
         return resealer.error(error, call.state().commit().schema());
     }
@@ -328,7 +336,7 @@ public final class CallRecorder {
         return !Objects.equals(call.state().commit().schema(), head.commit().schema());
     }
 
-    /** Returns the sequence after that of a call's commit; 0 if the head does not descend from that commit. */
+    /** Returns the sequence after that of a call's commit; 0 if the branch has been reset since, so that this sequence means nothing. */
     private long firstAfter(Assignment call) {
         return call.state().birth() == head.birth() ? call.state().commit().sequence() + 1 : 0;
     }

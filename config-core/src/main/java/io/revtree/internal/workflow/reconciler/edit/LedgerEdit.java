@@ -74,7 +74,10 @@ public final class LedgerEdit {
         return targets;
     }
 
-    /** Lets the holder of a lease begin calls, unless one with a higher number has done so; returns the number that is recorded now. */
+    /**
+     * Lets the holder of a lease begin calls, unless one with a higher number has done so; returns the number that is recorded now. The
+     * numbers of its calls begin at the present time in microseconds, so they exceed earlier ones even if the store has lost some.
+     */
     public long claim(long lease) {
         if (records.counter().raiseLease(lease)) {
             records.counter().skipTo(now);
@@ -109,7 +112,7 @@ public final class LedgerEdit {
         targets.advanceRollouts();
     }
 
-    /** Returns whether garbage is to be collected now, and notes that. An idle reconciler leaves none. */
+    /** Returns whether garbage is to be collected now, and notes that. A transaction without edits leaves no garbage. */
     public boolean beginsCollection() {
         boolean begins =
                 records.counter().isCollectionDue(now, records.results().size()) && records.isEdited();

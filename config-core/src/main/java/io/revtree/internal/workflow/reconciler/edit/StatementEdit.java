@@ -56,7 +56,7 @@ public final class StatementEdit {
             records.put(
                     row.after(new TargetEvent.Observed(verdict == AgentVerdict.AGREES ? null : verdict.storedText())));
         } else {
-            records.put(row.after(new TargetEvent.StateUnknown(Long.MAX_VALUE)));
+            records.put(row.after(TargetEvent.StateUnknown.LACKING_NO_COMMIT));
         }
     }
 

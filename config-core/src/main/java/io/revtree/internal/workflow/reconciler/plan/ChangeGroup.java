@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A set of related changes to which the wave sizes apply together. A target enters a wave only if each of its groups has room there.
  *
- * <p>A change is in five groups, with the other changes of:
+ * <p>An ordinary change is in five groups, with the other changes of:
  *
  * <ul>
  *   <li>its value in its place;
@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>its author's share of that roll-out in that place.
  * </ul>
  *
+ * <p>A repetition belongs to no commit and no author, and the old path of a move is only in the first group.
+ *
  * <p>Suppose one commit gives 100 switches 100 different passwords. No two changes have the same value, but all are in the groups of that commit,
  * so with the sizes {@code 1,10%,100%} the first wave still has one switch.
  *
@@ -26,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ChangeGroup(long id) {
 
-    // These numbers keep the hashes of different kinds of group apart.
-    private static final int KINDS = 4;
+    // The seed of a hash is four times the number of a commit or a roll-out, plus one of these, which keeps the kinds
+    // apart.
+    private static final int SEED_STEP = 4;
     private static final int COMMIT_IN_PLACE = 1;
     private static final int ROLLOUT_IN_PLACE = 2;
     private static final int COMMIT = 3;
@@ -38,15 +41,15 @@ public record ChangeGroup(long id) {
     }
 
     private static ChangeGroup ofCommit(Change change) {
-        return new ChangeGroup(StableHash.of(KINDS * change.commit() + COMMIT, ""));
+        return new ChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT, ""));
     }
 
     public static ChangeGroup ofCommitInPlace(Change change) {
-        return new ChangeGroup(StableHash.of(KINDS * change.commit() + COMMIT_IN_PLACE, change.place()));
+        return new ChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT_IN_PLACE, change.place()));
     }
 
     static ChangeGroup ofRolloutInPlace(Change change) {
-        return new ChangeGroup(StableHash.of(KINDS * change.rollout() + ROLLOUT_IN_PLACE, change.place()));
+        return new ChangeGroup(StableHash.of(SEED_STEP * change.rollout() + ROLLOUT_IN_PLACE, change.place()));
     }
 
     /** Returns one author's share of {@link #ofRolloutInPlace}. The edit of one team must not be the canary of another team's script. */
@@ -54,12 +57,18 @@ public record ChangeGroup(long id) {
         return new ChangeGroup(StableHash.of(ofRolloutInPlace(change).id + change.author()));
     }
 
-    /** Returns the group of one author's changes in one place, whatever their roll-outs. This is how a script is recognised. */
+    /**
+     * Returns the group of one author's changes in one place, whatever their roll-outs. A script that makes one commit for each target is one
+     * such group.
+     */
     static ChangeGroup ofAuthorInPlace(Change change) {
         return ofAuthorInRollout(change.inRollout(0));
     }
 
-    /** Returns the three groups within one place through which a blocker, or a target in a lower ring, holds other targets. */
+    /**
+     * Returns the groups through which a blocker, or a target in a lower ring, holds other targets: those of values, commits and roll-outs
+     * within one place.
+     */
     static Set<ChangeGroup> holdingOf(Collection<Change> changes) {
         Set<ChangeGroup> groups = new HashSet<>();
         changes.forEach(change -> groups.add(ofValue(change)));
@@ -74,7 +83,7 @@ public record ChangeGroup(long id) {
         return groups;
     }
 
-    /** Returns all five groups of each change, in which its target needs room. */
+    /** Returns all groups of some changes, in which its target needs room. */
     static Set<ChangeGroup> allOf(Collection<Change> changes) {
         Set<ChangeGroup> groups = holdingOf(changes);
         for (Change change : changes) {
@@ -87,11 +96,13 @@ public record ChangeGroup(long id) {
     }
 
     /**
-     * Returns the function from a group to its <em>recovery group</em> among the failed targets with changes in the same places.
+     * Returns the function from a group to a second one, its <em>recovery group</em>, which counts only the passes of failed targets that have
+     * changes in just these places.
      *
-     * <p>Suppose 900 switches have failed, and one commit corrects their MTU and also sets a VLAN. The VLAN might override the MTU, so their
-     * passes {@linkplain RolloutTarget#provenByPass do not count} for the MTU. They count in its recovery group, which lets the waves of the
-     * other failed switches grow, while healthy switches still get a canary.
+     * <p>Suppose 900 switches have failed with a profile's MTU. One commit corrects the profile, and also gives each of them an MTU of its own,
+     * which the driver may prefer. Their passes then {@linkplain RolloutTarget#provenByPass do not show} that the profile is right, so they
+     * must not widen its waves for healthy switches. But each would then be one more canary, in 900 waves. So they count in the recovery group,
+     * which widens the waves only for the other switches of the 900.
      */
     static UnaryOperator<ChangeGroup> recoveryOf(Collection<Change> changes) {
         long places = changes.stream()

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The cumulative sizes of waves, such as {@code 1,10%,100%}. Immutable. */
 public final class WaveSizes {
 
-    /** The limit on the number of sizes, and on the waves of a forecast. */
+    /** The limit on the waves of a forecast. A list has at most one size less, since the rest is a last wave. */
     private static final int WAVES_MAX = 100;
 
     static final long UNLIMITED = Long.MAX_VALUE / 2;
@@ -32,7 +32,7 @@ public final class WaveSizes {
     /**
      * Reads a list of sizes.
      *
-     * @throws IllegalArgumentException if it is malformed, or does not grow
+     * @throws IllegalArgumentException if it is malformed, or if its numbers or its percentages do not grow
      */
     public WaveSizes(String text) {
         String[] parts = text.split(",", -1);

@@ -85,7 +85,7 @@ public final class LedgerReport {
         return arrivals;
     }
 
-    /** Returns the largest groups of failures, with commits as the caller sees them. */
+    /** Returns the largest groups of failures. The function shows a commit as this report's caller may see it. */
     public List<FailureGroup> failures(Repository repository, Function<CommitObject, Commit> shown) {
         List<FailureGroup> known = failures;
         if (known == null) {
@@ -100,7 +100,7 @@ public final class LedgerReport {
         return !view.records().position().isIncomplete() && view.gate().clock().isValidAt(now);
     }
 
-    /** Refuses the move of a node that leaves a place with a held target, or with that of an agent. */
+    /** Refuses the move of a node that leaves a place with a held target, or with an agent's target. */
     public void admitMove(ConfigPath from, ConfigPath vacated) {
         new RolloutConditions(view.name(), view.records())
                 .admitMove(from, view.spelled(vacated.toString()), view.gate());

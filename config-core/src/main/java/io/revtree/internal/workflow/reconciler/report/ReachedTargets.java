@@ -28,12 +28,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The search for the targets that one commit makes due, before or after it has landed. It reads the change and the index of readers, and
+ * The search for the targets that one commit makes due, before or after it has landed. It reads the change and the {@link ReaderIndex}, and
  * neither results nor pending targets. Thread-safe.
  */
 public final class ReachedTargets {
 
     private static final int HEAP_PER_TARGET_BYTES = 200;
+
+    /** The birth for states whose sequences are never compared. */
+    private static final long NO_BRANCH = 0;
 
     /** The change, without the bytes that only a resealing or a conversion has replaced. */
     private final CommitStep step;
@@ -44,28 +47,39 @@ public final class ReachedTargets {
     private record Version(Tree tree, BlobId schema) {}
 
     /**
-     * @param commit a stored commit that has most objects of both trees
-     * @param before a stored version
+     * @param commit a stored commit near both versions, which only serves to tell pruned objects from damaged ones
+     * @param before a version that is in the store
      */
     private ReachedTargets(
             Repository repository, CommitObject commit, Version before, Version after, boolean isUpgrade) {
-        // An upgrade of the schema only reseals, so both sides get the new bytes, and differ only in what they inherit.
-        Tree to = after.tree.in(repository.storedContext(after.schema), before.tree);
-        Tree from = isUpgrade ? to : before.tree.across(to.context());
-        EffectiveTree earlier =
-                repository.effective(before.schema, isUpgrade ? after.schema : before.schema, from, before.tree);
-        // After a migration, the old side is converted, so that only values with another meaning differ.
-        int era = repository.schemas().eraOf(before.schema);
-        if (era < repository.schemas().eraOf(after.schema)) {
-            from = ForwardConversion.ofDevices(repository.schemas().read(after.schema), era)
-                    .forComparison()
-                    .at(earlier == null ? from : earlier.view(from).hash(), ConfigPath.ROOT, to, effect -> {});
-            earlier = null;
-        }
+        // Two trees can be compared only with the same types, so both get those of the newer schema.
+        Tree newTree = after.tree.in(repository.storedContext(after.schema), /* stored= */ before.tree);
+        EffectiveTree inheritance = repository.effective(after.schema, after.schema, newTree, newTree);
         this.step = new CommitStep(
-                new CommitState(repository, commit, from, 0, earlier),
-                new CommitState(repository, commit, to, 0, repository.effective(after.schema, after.schema, to, to)));
+                comparableState(repository, commit, before, new Version(newTree, after.schema), isUpgrade),
+                new CommitState(repository, commit, newTree, NO_BRANCH, inheritance));
         this.typesBefore = repository.storedContext(before.schema).rootType();
+    }
+
+    /** Returns the old version in such a form that it differs from the new one only where a driver would get other values. */
+    private static CommitState comparableState(
+            Repository repository, CommitObject commit, Version before, Version after, boolean isUpgrade) {
+        // An upgrade of the schema may reseal secrets, but edits no value. So the new tree stands in for the old one,
+        // and only inherits by the old rules.
+        Tree tree = isUpgrade ? after.tree : before.tree.across(after.tree.context());
+        BlobId sealedBy = isUpgrade ? after.schema : before.schema;
+        EffectiveTree inheritance = repository.effective(before.schema, sealedBy, tree, /* stored= */ before.tree);
+        int era = repository.schemas().eraOf(before.schema);
+        if (era >= repository.schemas().eraOf(after.schema)) {
+            return new CommitState(repository, commit, tree, NO_BRANCH, inheritance);
+        }
+        // A migration rewrites values, as from an int32 to a string. The old values, with the inherited ones, are
+        // rewritten in the same way.
+        Tree withInherited = inheritance == null ? tree : inheritance.view(tree).hash();
+        Tree rewritten = ForwardConversion.ofDevices(repository.schemas().read(after.schema), era)
+                .forComparison()
+                .at(withInherited, ConfigPath.ROOT, after.tree, effect -> {});
+        return new CommitState(repository, commit, rewritten, NO_BRANCH, /* effective= */ null);
     }
 
     /** Returns the search for a landed commit. Throws if its parent was pruned. */
@@ -95,25 +109,27 @@ public final class ReachedTargets {
     }
 
     /** Returns the targets. Each is counted against the memory limit of the request. */
-    Set<String> find(LedgerRecords records, ReaderIndex.Filter counts) {
+    Set<String> find(LedgerRecords records, ReaderIndex.Filter filter) {
         WorkMemory.Tally memory = new WorkMemory.Tally();
+        // The limit must refuse a huge change before its targets are collected.
         differing(records, path -> memory.add(HEAP_PER_TARGET_BYTES));
-        ReaderIndex.Filter announced = (from, until) -> {
+        ReaderIndex.Filter metered = (from, until) -> {
             memory.add(HEAP_PER_TARGET_BYTES);
-            return counts.accepts(from, until);
+            return filter.accepts(from, until);
         };
-        Set<String> targets = step.madeDue(records, announced);
+        Set<String> targets = step.madeDue(records, metered);
         NodeType types = step.after().tree().context().rootType();
         if (types != typesBefore) { // a renamed or removed field changes a read without any difference of nodes
             records.readers()
                     .reads("/")
-                    .filter(read -> spells(typesBefore, read.path()) != spells(types, read.path()))
-                    .forEach(read -> records.readers().of(read, announced).forEach(targets::add));
+                    .filter(read -> hasPath(typesBefore, read.path()) != hasPath(types, read.path()))
+                    .forEach(read -> records.readers().of(read, metered).forEach(targets::add));
         }
         return targets;
     }
 
-    private static boolean spells(NodeType root, ConfigPath path) {
+    /** Returns whether a schema has a path under just these names. */
+    private static boolean hasPath(NodeType root, ConfigPath path) {
         return path.equals(PathTranslation.translate(path, root, root));
     }
 
@@ -141,11 +157,11 @@ public final class ReachedTargets {
                 (step.after().has(path) ? added : removed).add(path);
             }
         });
-        Map<ConfigPath, ConfigPath> places = new HashMap<>();
-        moves.forEach((from, to) -> places.put(ConfigPath.parse(from), ConfigPath.parse(to)));
+        Map<ConfigPath, ConfigPath> newPaths = new HashMap<>();
+        moves.forEach((from, to) -> newPaths.put(ConfigPath.parse(from), ConfigPath.parse(to)));
         int moved = (int) removed.stream()
                 .filter(path -> added.contains(
-                        Moves.follow(places, ConfigPath.parse(path)).toString()))
+                        Moves.follow(newPaths, ConfigPath.parse(path)).toString()))
                 .count();
         return new Reach(
                 reconciler,
@@ -154,6 +170,6 @@ public final class ReachedTargets {
                 removed.size() - moved,
                 moved,
                 visible.mayLackTargets(records),
-                false);
+                /* isUnknown= */ false);
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 record Release04Takeover(LedgerRecords records, RolloutSync sync) {
 
     void run() {
-        // 1. Read the old roll-outs, and delete them.
+        // 1. Read the old roll-outs, before the restart of the search deletes them.
         List<Release04Rollouts.Open> open = records.release04().open();
         List<String> freed = records.targets()
                 .all()
@@ -23,8 +23,8 @@ record Release04Takeover(LedgerRecords records, RolloutSync sync) {
                 .toList();
         records.restartChangeSearch();
 
-        // 2. Compute the pending changes. Those of the called targets come first, since the search would take an
-        //    applied one as passed.
+        // 2. Compute the pending changes. Those of the called targets come first, since searchAll would take an applied
+        //    one as passed.
         open.forEach(rollout -> rollout.targets().forEach(target -> noteCall(rollout, target)));
         sync.searchAll(/* predictsReadsAgain= */ false);
 

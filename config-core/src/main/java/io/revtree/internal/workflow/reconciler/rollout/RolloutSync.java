@@ -272,8 +272,7 @@ public final class RolloutSync {
             // The planner does not know a mere repetition, which keeps its permit unless a wave takes the target.
             if (!row.isApplied() && permit != row.permit() && (permit.isAwaited() || !search.isRepetition(row))) {
                 // A target that enters a wave is called at once. One that only shares the permit of a partner keeps its
-                // backoff, or each
-                // failure of a move's removal would be followed by the next call.
+                // backoff, or each failure of a move's removal would be followed by the next call.
                 boolean entersWave =
                         permit == CallPermit.ADMITTED && target != null && target.stage() instanceof WaveStage.Admitted;
                 boolean needsRetry = entersWave && (row.isStuck() || row.call() instanceof CallState.BackingOff);

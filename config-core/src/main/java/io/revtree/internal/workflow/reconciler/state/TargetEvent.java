@@ -36,7 +36,11 @@ public sealed interface TargetEvent {
     record RolledBack(long commit, boolean removes) implements OfTree {}
 
     /** The device may have any state, and may lack the commit {@code since} and all later ones. */
-    record StateUnknown(long since) implements OfTree {}
+    record StateUnknown(long since) implements OfTree {
+
+        /** The event that makes no further commit wait for the target. */
+        public static final StateUnknown LACKING_NO_COMMIT = new StateUnknown(Long.MAX_VALUE);
+    }
 
     /** The device needs a call at once, however a running one ends. */
     record Retried() implements OfTree {}

@@ -144,6 +144,10 @@ public final class AgentTable {
         put(path, row(path).toBuilder().setRetried(number));
     }
 
+    public void endRetry(String path) {
+        noteRetry(path, 0);
+    }
+
     /** Notes whether the agent that fetches a call will remember it, and what it does with it. */
     public void noteFetch(String path, boolean isLasting, int effects) {
         Sighting known = row(path);

@@ -64,6 +64,7 @@ public final class CallCounter {
 
     /** Returns whether an hour has passed since the last garbage collection, or many calls have been made for a fleet of some size. */
     public boolean isCollectionDue(long now, long targets) {
+        // The last time may be by the clock of another machine, which is ahead.
         return Math.abs(now - lastCollection) >= COLLECTION_MICROS
                 || callsSinceCollection >= Math.max(COLLECTION_CALLS_MIN, 2 * targets);
     }

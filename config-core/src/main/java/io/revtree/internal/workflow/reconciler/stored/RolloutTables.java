@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mapping between a {@link RolloutState} and its four tables. Only reads are thread-safe.
+ * The mapping between a {@link RolloutState} and its four tables, whose rows {@link RolloutRows} translates. Only reads are thread-safe.
  *
  * <p>An ordinary member of a wave keeps the row of a waiting target, so that a large wave needs few writes. Its stage follows from its
  * {@link CallPermit} in the {@link TargetTable}: it is admitted or called as the permit says, and applied once it has no row there.
@@ -46,7 +46,7 @@ public final class RolloutTables {
     /** @param permits the table that the same transaction edits */
     RolloutTables(Tree tree, Header header, TargetTable permits) {
         this.permits = permits;
-        TargetTable unedited = new TargetTable(tree, header, () -> false);
+        TargetTable unedited = new TargetTable(tree, header, /* keepsRelease04Stages= */ () -> false);
         RolloutRows rows = new RolloutRows();
         Plan plan = header.getStaging().getPlan();
         targets = new TableMap<>(
