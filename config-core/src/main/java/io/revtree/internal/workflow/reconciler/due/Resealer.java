@@ -153,7 +153,10 @@ public final class Resealer {
         return marksSecrets(schema) ? REMOVED_TEXT + "; retry the target to see a new one" : text;
     }
 
-    /** Returns whether the head has secrets that an earlier schema lacks, so that the caller must remove its texts from that time. */
+    /**
+     * Returns whether the head has secrets that an earlier schema lacks. The caller must then remove its texts from that time, so this also
+     * counts for {@link #hasSealed}.
+     */
     public boolean marksSecrets(BlobId schema) {
         Set<String> secrets = timeline.head().schema().secretFields();
         try {

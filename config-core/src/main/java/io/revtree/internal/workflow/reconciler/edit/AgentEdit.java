@@ -229,7 +229,7 @@ public final class AgentEdit {
             edit.restore(path);
         } else {
             // The call still waits for the end of a backoff, a permanent failure, a hold or a closed window.
-            records.put(edit.state(path).after(TargetEvent.StateUnknown.LACKING_NO_COMMIT));
+            records.put(edit.state(path).after(TargetEvent.StateUnknown.KEEPING_SINCE));
         }
     }
 

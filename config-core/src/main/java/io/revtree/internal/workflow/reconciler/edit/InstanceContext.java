@@ -9,9 +9,9 @@ import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts of the process that edits a ledger, on which the input of its calls depends.
+ * The parts of a process that a {@link LedgerEdit} needs to build the input of calls.
  *
- * @param options those with which its instance has started; {@link InstanceOptions#STORED} in a process without one
+ * @param options those with which the process has started the reconciler; {@link InstanceOptions#STORED} if it only makes requests
  */
 public record InstanceContext(Repository repository, Views views, InstanceOptions options) {
 

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recording of the findings of a {@link StatementCheck}. A target whose agent has had a call that the ledger does not know is
- * <em>disputed</em>: the tree may be the outdated side, so it gets no call until an operator retries it. Each step may be repeated. Not
- * thread-safe.
+ * The recording of what a {@link StatementCheck} has found, when an agent's account of its last call differs from the ledger's. If the host lacks
+ * something, its target has drifted. If the agent has had a call that the ledger does not know, its target is <em>disputed</em>: the tree may be
+ * the outdated side, so it gets no call until an operator retries it. For one transaction, by one thread.
  */
 public final class StatementEdit {
     private static final String ALARM =
@@ -39,24 +39,26 @@ public final class StatementEdit {
     /**
      * Records a finding, unless a call has overtaken it.
      *
-     * @param served returns all targets of the agent. It names only one call, so an unknown one puts all of them in doubt
+     * @param served returns all targets of the agent. An agent names only one call, so an unknown one puts all of them in doubt
      */
     public void record(Finding finding, Supplier<Stream<String>> served) {
         String path = finding.path();
         AgentVerdict verdict = check.newVerdict(path, finding.statement(), finding.hasSecondAgent());
         if (verdict == null || check.lastCall(path) != finding.lastCall()) {
-            return;
+            return; // the records have the verdict already, or the statement is out of date
         }
         TargetState row = edit.state(path);
         if (verdict == AgentVerdict.UNKNOWN_CALL) {
-            // Exactly one disputed target so far means that another agent has had an unknown call too.
+            // A first agent of a single target leaves exactly one disputed target, so this is true once, for the second
+            // agent.
             hasSecondDispute |= records.targets().counts().disputed() == 1;
             served.get().filter(check::heedsStatements).forEach(this::dispute);
         } else if (row.isApplied() || row.isDrifted()) {
             records.put(
                     row.after(new TargetEvent.Observed(verdict == AgentVerdict.AGREES ? null : verdict.storedText())));
         } else {
-            records.put(row.after(TargetEvent.StateUnknown.LACKING_NO_COMMIT));
+            // The target is due anyway, and must now get its call even if the tree returns to its applied state.
+            records.put(row.after(TargetEvent.StateUnknown.KEEPING_SINCE));
         }
     }
 
@@ -80,7 +82,7 @@ public final class StatementEdit {
 
     /** Returns whether the records have all that follows from a statement, so that its agent may get a call. */
     public boolean isRecorded(String path, AgentStatement statement) {
-        return check.newVerdict(path, statement, false) == null;
+        return check.newVerdict(path, statement, /* hasSecondAgent= */ false) == null;
     }
 
     /** Lets a target have its next call whatever its agent has stated, or will state on its return. */

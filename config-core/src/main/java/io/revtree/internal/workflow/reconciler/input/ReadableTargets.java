@@ -10,7 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The listing of the targets in a damaged tree. It reads no target, and goes on behind a damaged object. For one use by one thread. */
+/**
+ * The listing of the targets in a damaged tree. It skips a damaged object, and goes on with the next one. The scope of the pattern reports
+ * each target when it is asked for its path, so no target is read. For one use by one thread.
+ */
 public final class ReadableTargets {
 
     private boolean isComplete = true;

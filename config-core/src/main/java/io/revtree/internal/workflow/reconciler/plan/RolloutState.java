@@ -11,9 +11,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole state of a reconciler's roll-outs: targets, halts, roll-outs and passes. Other packages only read it, or
- * {@linkplain #discardChoice ask for a new choice}. Each edit here keeps the counters in step, and notes whether the next wave must be chosen
- * again or the halts reviewed, since both read all targets. Only reads are thread-safe.
+ * The whole state of a reconciler's roll-outs: targets, halts, roll-outs and {@link PassedTargets}. Other packages only read it, or
+ * {@linkplain #discardChoice ask for a new choice}. Only reads are thread-safe.
+ *
+ * <p>Choosing a wave and reviewing the halts each read all targets, so neither may run after every event. Each edit here therefore keeps the
+ * counters in step, and notes whether it could change the result of either. For example, 10,000 calls that bring a rollback cause no new choice,
+ * since a choice ignores free targets. A commit that takes a halted value from one target causes a review, since that may have been the last
+ * target with this value.
  */
 public final class RolloutState {
 
@@ -183,7 +187,7 @@ public final class RolloutState {
         });
     }
 
-    /** Applies an event, and carries out its effect. A path without pending changes ignores all events but its first change. */
+    /** Applies an event, and carries out its effect. For a path that has no pending changes, only {@link RolloutEvent.Changed} counts. */
     void apply(String path, RolloutEvent event, Planner.PassListener onPass) {
         RolloutTarget stored = targets.get(path);
         if (stored == null && !(event instanceof RolloutEvent.Changed)) {
@@ -214,7 +218,7 @@ public final class RolloutState {
             targets.put(path, next);
         }
         isChoiceCurrent = isChoiceCurrent && looksSameToChoice(old, next);
-        needsReview = needsReview || (old != null && mayEndHaltOrCall(old, next));
+        needsReview = needsReview || (old != null && concernsReview(old, next));
     }
 
     private void count(@Nullable RolloutTarget target, int sign) {
@@ -235,13 +239,17 @@ public final class RolloutState {
                 || (target.isFree() && target.withdrawnBeforeVerdict().isEmpty())) {
             return null;
         }
+        // A retry with a permit was foreseen by the last choice. Without one, its end frees room for a new choice.
         return target.stage() instanceof WaveStage.Retrying retry && retry.retryPermit() != RetryPermit.NONE
                 ? target.at(new WaveStage.Waiting(retry.retryPermit()))
                 : target;
     }
 
-    /** Returns whether an edit changes a failed target of a halt, or takes a change away that is halted or awaits its verdict. */
-    private boolean mayEndHaltOrCall(RolloutTarget old, @Nullable RolloutTarget next) {
+    /**
+     * Returns whether an edit may let a halt or a soak end: it changes a failed target of a halt, or takes a change away from a target that
+     * is halted or has been called with it.
+     */
+    private boolean concernsReview(RolloutTarget old, @Nullable RolloutTarget next) {
         boolean altersFailed = old.failure() != null && (next == null || !looksSameToChoice(old, next));
         if (altersFailed
                 && halts.values().stream().anyMatch(halt -> halt.targets().contains(old.path()))) {
@@ -334,7 +342,7 @@ public final class RolloutState {
         return lastRollout;
     }
 
-    /** Lets the numbers of later roll-outs follow a given one. */
+    /** Sets the number after which later roll-outs are numbered, so that adopted ones can keep theirs. */
     void numberRolloutsAfter(long number) {
         lastRollout = number;
     }

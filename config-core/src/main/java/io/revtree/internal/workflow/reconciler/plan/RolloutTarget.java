@@ -32,6 +32,7 @@ public record RolloutTarget(
         return stage instanceof WaveStage.InWave;
     }
 
+    /** Returns whether it needs no wave, because it only gets values back that it has passed, or because an admin has said so. */
     public boolean isFree() {
         return stage instanceof WaveStage.Free || stage instanceof WaveStage.FreeCalled;
     }

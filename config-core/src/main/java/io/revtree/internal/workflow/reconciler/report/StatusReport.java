@@ -41,9 +41,10 @@ public final class StatusReport {
         Details more = details();
         String options =
                 OptionList.of(records.settings(), records.declaredReads()).toString();
-        // Commits wait for a disputed target, but it shows as drifted.
+        // A disputed target is among the due ones, since commits wait for it, but operators see it as drifted.
         List<TargetState> due =
                 totals.due().stream().filter(row -> !row.isDisputed()).toList();
+        long disputed = totals.due().size() - due.size();
         return new ReconcilerStatus(
                 view.name(),
                 records.settings().pattern(),
@@ -52,7 +53,7 @@ public final class StatusReport {
                 totals.targets(),
                 due.size(),
                 due.stream().filter(TargetState::hasError).count(),
-                totals.drifted() + totals.due().size() - due.size(),
+                totals.drifted() + disputed,
                 due.stream()
                         .map(TargetState::sinceTime)
                         .min(Long::compare)

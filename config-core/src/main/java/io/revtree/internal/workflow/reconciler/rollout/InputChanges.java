@@ -62,10 +62,11 @@ final class InputChanges {
     List<Change> since(TargetInput earlier, long sequence, Supplier<ByteString> content) {
         boolean existed = !earlier.digest().isEmpty();
         List<Change> changes = new ArrayList<>();
-        if (existed == wanted.digest().isEmpty()) {
+        boolean exists = !wanted.digest().isEmpty();
+        if (existed != exists) {
             changes.add(Change.ofTarget(existed ? Change.Kind.REMOVAL : Change.Kind.ADDITION, path));
         }
-        if (!wanted.digest().isEmpty() && !wanted.digest().equals(earlier.digest())) {
+        if (exists && !wanted.digest().equals(earlier.digest())) {
             changes.addAll(fieldsByDigest.computeIfAbsent(
                     earlier.digest(),
                     first -> head.unlessUnreadable(
@@ -123,7 +124,7 @@ final class InputChanges {
      * Returns the sequence of the commit that has made a change; 0 if it is unknown.
      *
      * @param since the first commit that the target lacks
-     * @param likely the first commit after the last comparison, which has made most new changes
+     * @param likely the first commit after the last comparison, which is usually the one
      */
     long commitOf(Change change, long since, long likely) {
         long lowest = likely > since && !isMadeAt(likely - 1, change) ? likely : since;

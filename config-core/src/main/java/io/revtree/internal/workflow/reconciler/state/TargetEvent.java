@@ -38,8 +38,8 @@ public sealed interface TargetEvent {
     /** The device may have any state, and may lack the commit {@code since} and all later ones. */
     record StateUnknown(long since) implements OfTree {
 
-        /** The event that makes no further commit wait for the target. */
-        public static final StateUnknown LACKING_NO_COMMIT = new StateUnknown(Long.MAX_VALUE);
+        /** The event that leaves {@link TargetState#since} as it is, so that no earlier commit has to wait for the target. */
+        public static final StateUnknown KEEPING_SINCE = new StateUnknown(Long.MAX_VALUE);
     }
 
     /** The device needs a call at once, however a running one ends. */

@@ -14,11 +14,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The index between targets and the devices that their {@code --identity} names. A <em>claim</em> is one relation of a target to a device. Only
- * reads are thread-safe.
+ * The index between targets and the devices that their {@code --identity} names. A <em>claim</em> is one relation of a target to a device.
+ * Only reads are thread-safe.
  *
- * <p>One table has three kinds of row: the claims of a target, under its path; one row for each claim, under its role, device and path; and a
- * mark for each device that several targets configure. So no lookup grows with the fleet, even if all its targets have one identity.
+ * <p>One table has three kinds of row: the claims of a target, under its path; one row for each claim except {@link Role#HOLDS}, under its
+ * role, device and path; and a mark for each device that several targets configure. So no lookup grows with the fleet, even if all its
+ * targets have one identity.
  */
 public final class DeviceClaims {
 
@@ -70,7 +71,7 @@ public final class DeviceClaims {
         return rows.size() == 0;
     }
 
-    /** Deletes all claims, after a change of the field. */
+    /** Deletes all claims, after a change of {@code --identity}. */
     void clear() {
         rows.clear();
         coverAllTargets = false;
@@ -160,7 +161,7 @@ public final class DeviceClaims {
         outdated.add(path);
     }
 
-    /** Returns the targets whose claims may have changed since the last call. After a change of the field, these are all targets. */
+    /** Returns the targets whose claims may have changed since the last call. After a change of {@code --identity}, these are all targets. */
     public List<String> takeOutdated(Supplier<List<String>> allTargets) {
         if (!coverAllTargets) {
             coverAllTargets = true;

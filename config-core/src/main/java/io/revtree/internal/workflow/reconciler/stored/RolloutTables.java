@@ -28,10 +28,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mapping between a {@link RolloutState} and its four tables, whose rows {@link RolloutRows} translates. Only reads are thread-safe.
+ * The mapping between a {@link RolloutState} and its four tables. {@link RolloutRows} translates their rows, and lists the older names that the
+ * stored messages have. Only reads are thread-safe.
  *
  * <p>An ordinary member of a wave keeps the row of a waiting target, so that a large wave needs few writes. Its stage follows from its
- * {@link CallPermit} in the {@link TargetTable}: it is admitted or called as the permit says, and applied once it has no row there.
+ * {@link CallPermit} in the {@link TargetTable}: it is admitted or called as the permit says, and applied once it has no row there. So rows are
+ * read with the permits from before this transaction, and written with those from after it.
  */
 public final class RolloutTables {
 
@@ -76,13 +78,13 @@ public final class RolloutTables {
                 rollouts,
                 cohorts,
                 new RolloutState.Counters(
-                        header.getStaging().getCount(),
+                        /* lastRollout= */ header.getStaging().getCount(),
                         plan.getLastWave(),
                         plan.getLastHalt(),
-                        plan.getMembers(),
-                        plan.getSummoned(),
-                        plan.getSeats(),
-                        plan.getIsChosen()));
+                        /* waveSize= */ plan.getMembers(),
+                        /* openProbes= */ plan.getSummoned(),
+                        /* retrySlots= */ plan.getSeats(),
+                        /* isChoiceCurrent= */ plan.getIsChosen()));
     }
 
     private static <V, M extends Message> TableMap<Long, V, M> numbered(
@@ -99,7 +101,7 @@ public final class RolloutTables {
                 (old, value) -> {});
     }
 
-    /** Returns the target that a row stands for while a wave is open. The row alone counts for an exposed or free target, and during a move. */
+    /** Returns the target that a row stands for while a wave is open. The row of an exposed, free or moving target always spells its stage. */
     private static RolloutTarget withStageFromPermit(RolloutTarget stored, TargetTable permits, long wave) {
         if (stored.isExposed() || stored.isFree() || stored.pending().isPartOfMove()) {
             return stored;
@@ -117,12 +119,13 @@ public final class RolloutTables {
         return state;
     }
 
-    /** Takes the decoded targets of the transaction that has written these tables, so that a choice need not read them again. */
+    /** Takes the decoded targets of the transaction that has written these tables, so that the next {@code WaveChoice} need not decode them. */
     public void takeDecoded(RolloutTables writer) {
         targets.takeDecoded(writer.targets);
     }
 
     private void noteStage(@Nullable RolloutTarget old, RolloutTarget next) {
+        // A new target begins as held, which is also the default permit, unless it is free at once.
         boolean hasOtherStage = old == null
                 ? next.isFree()
                 : old.stage().getClass() != next.stage().getClass()
