@@ -114,7 +114,7 @@ public final class IdentityRules {
                 .forEach(device -> repeatOthers(device, Set.of(path)));
     }
 
-    /** Repeats the targets that want a device, except one that was alone in changing it. */
+    /** Repeats the targets that want a device which some targets have changed. If only one has, that one needs no repetition. */
     private void repeatOthers(String device, Set<String> callers) {
         claims.targets(Role.WANTS, device)
                 .filter(path -> !callers.equals(Set.of(path)))
@@ -131,7 +131,7 @@ public final class IdentityRules {
         field.of(path, row.device().tried()).ifPresent(held::add);
         Set<String> called = new HashSet<>();
         if (row.call() instanceof CallState.Running open) {
-            if (open.commit().isEmpty()) {
+            if (open.commit().isEmpty()) { // a removal goes to the devices that the target has
                 called.addAll(held);
             } else if (open.commit().equals(RecordIds.bytes(head.commit().id()))) {
                 wanted.ifPresent(called::add);
@@ -155,7 +155,7 @@ public final class IdentityRules {
         return all;
     }
 
-    /** Turns the removal of a target into a move, if its device has a successor. Any earlier destination loses its source. */
+    /** Turns the removal of a target into a move, if its device has a successor. An earlier destination then no longer waits for it. */
     private void moveToSuccessor(String path) {
         TargetState leaver = records.state(path);
         String successor = successorOf(leaver);
@@ -163,20 +163,26 @@ public final class IdentityRules {
         if (successor == null) {
             return;
         }
+        // 1. The leaving target gets its destination. If that is its own path, its move or removal is cancelled.
         if (!successor.equals(earlier)) {
             records.put(leaver.after(new TargetEvent.MovedTo(successor)));
             if (!earlier.isEmpty() && records.state(earlier).move().from().equals(path)) {
-                records.put(records.state(earlier).after(new TargetEvent.MovedOn(null)));
+                records.put(records.state(earlier).after(new TargetEvent.MovedOn(/* stray= */ null)));
             }
         }
+        // 2. The successor must wait for this removal, and then be called, unless it waits for one already, or this one
+        //    is refused.
         if (!successor.equals(path)
                 && !records.state(path).isStuck()
                 && !PendingMoves.hasSource(records, records.state(successor))) {
             repeat.accept(successor);
             TargetState due = records.state(successor);
             due = due.after(new TargetEvent.MovedFrom(path, due.node().added(), leaver.since(), leaver.sinceTime()));
-            // A brake must not come between the two calls of a rollback.
-            records.put(leaver.isUrgent() ? due.after(new TargetEvent.RolledBack(leaver.rollback(), false)) : due);
+            // If a rollback has caused this move, no brake holds its first call, so none may hold the second.
+            records.put(
+                    leaver.isUrgent()
+                            ? due.after(new TargetEvent.RolledBack(leaver.rollback(), /* removes= */ false))
+                            : due);
         }
     }
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The search for the commits that have changed the bytes of values, but not the values: a rekeying, the marking of a secret, or the rewrite of
- * a migration. Each is returned as a step whose two states differ only in that respect, so a digest can be looked up before the step and
- * replaced by the one after it. Not thread-safe.
+ * The search for the commits that have changed the bytes of values, but not the values: a new encryption key, the first encryption of a
+ * field, or the rewrite of a migration. Each is returned as a step whose two states differ only in that respect, so a digest can be looked up
+ * before the step and replaced by the one after it. Not thread-safe.
  */
 final class Recodings {
 
@@ -32,7 +32,10 @@ final class Recodings {
         });
     }
 
-    /** Secrets are resealed by upgrades of the schema. An upgrade may also change what nodes inherit, which is a real change, and left out. */
+    /**
+     * Secrets are resealed by upgrades of the schema. An upgrade may also change what nodes inherit. That is a real change, so the step
+     * inherits by the old rules on both sides.
+     */
     private List<CommitStep> resealingsAfter(long sequence) {
         return timeline.stepsAfter(sequence, CommitObject::isSchemaUpgrade).stream()
                 .map(step -> new CommitStep(step.before(), step.after().layeredAs(step.before())))

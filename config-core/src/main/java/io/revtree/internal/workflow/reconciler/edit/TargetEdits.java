@@ -12,11 +12,12 @@ import io.revtree.internal.workflow.reconciler.state.CallPermit;
 import io.revtree.internal.workflow.reconciler.state.TargetEvent;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.internal.workflow.reconciler.stored.PassReceipts;
 import java.util.Optional;
 
 /**
- * The edits of targets that all steps of a {@link LedgerEdit} share. An edit only marks its target; {@link #propagate} then lets the rules of
- * identities and the roll-outs react to all marked targets together. Not thread-safe.
+ * The edits of targets that all steps of a {@link LedgerEdit} share. {@link LedgerRecords#put} marks each edited target, and {@link #propagate}
+ * lets the {@link IdentityRules} and the roll-outs react to all marked targets together. Not thread-safe.
  */
 public final class TargetEdits {
 
@@ -71,18 +72,19 @@ public final class TargetEdits {
         rollouts().ifPresent(RolloutSync::update);
     }
 
-    /** Does the same, and returns the test of which targets may be called now. */
+    /** Propagates the edits, and returns the test of which targets may be called now. */
     public CallGate gate() {
         propagate();
         return new CallGate(records, records.clock(now));
     }
 
-    /** Does the same, and returns the steps of the waves if there are any. */
+    /** Propagates the edits, and returns the steps of the waves if there are any. Their constructor updates the roll-outs. */
     public Optional<WaveProgress> waves() {
         identities.ifPresent(IdentityRules::apply);
         return rollouts().map(sync -> new WaveProgress(records, sync, now));
     }
 
+    /** Takes the steps of the waves that are due. Each new wave is also an occasion to delete outdated {@link PassReceipts}. */
     void advanceRollouts() {
         long lastWave = records.rollouts().lastWave();
         waves().ifPresent(WaveProgress::advance);
@@ -91,7 +93,7 @@ public final class TargetEdits {
         }
     }
 
-    /** Returns the state of a target for an event. If the event makes an applied target due, it is due since the head. */
+    /** Returns the state of a target, ready for an event. If that event makes an applied target due, it is due since the head. */
     TargetState state(String path) {
         TargetState row = records.pending(path);
         return row != null
@@ -118,7 +120,7 @@ public final class TargetEdits {
                         : due);
     }
 
-    /** Restores a target whose device a call for another path may have changed; returns false if it has had no call to repeat. */
+    /** Restores a target whose device a call for another path may have changed; returns false if it is gone, or has had no call yet. */
     boolean repeat(String path) {
         boolean repeats = head.has(path) && PendingMoves.holdsDevice(records, path);
         if (repeats) {
@@ -129,7 +131,7 @@ public final class TargetEdits {
 
     /** Forgets a removed target without its call. */
     public void giveUp(TargetState row) {
-        records.results().put(row.path(), null, 0);
+        records.results().put(row.path(), /* result= */ null, /* firstAfter= */ 0);
         records.put(row.after(new TargetEvent.GivenUp()));
         rollouts().ifPresent(sync -> sync.planner().handle(row.path(), RolloutEvent.OfAdmin.GIVEN_UP));
     }

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The source of the {@link LedgerReport} of one reconciler. It compares the stored records with the head in memory, so a status is current
- * even while no instance runs, and nothing is written. It keeps its last report, since a page asks again and again. Thread-safe.
+ * even while no instance runs, and nothing is written. It keeps its last report, since the web interface asks again and again. Thread-safe.
  */
 final class LedgerReader {
 
-    /** The holder of the lease, if it is alive, and when one last changed the lease. */
+    /** The holder of the lease, if it is alive, and the time of the last change of the lease. */
     record Holder(@Nullable String instance, @Nullable Instant lastSeen) {}
 
     /** A report, and all that it was computed from. */

@@ -89,7 +89,7 @@ public final class LedgerSnapshot {
         return clock.nextEvent();
     }
 
-    /** Returns the names of the halts and brakes that last, which cost less than their reasons. */
+    /** Returns the names of the present halts and brakes, which are cheaper to get than their reasons. */
     public List<String> alarms() {
         return records.alarms().raised();
     }
@@ -161,6 +161,7 @@ public final class LedgerSnapshot {
     public void changesSince(@Nullable LedgerSnapshot earlier, BiConsumer<String, @Nullable Entry> changes) {
         records.targets().changesSince(earlier == null ? null : earlier.records.targets(), (old, row) -> {
             changes.accept((row == null ? Objects.requireNonNull(old) : row).path(), entry(row));
+            // The end of a removal lets the destination of its move go on, without an edit of that target.
             if (old != null && !old.move().to().isEmpty()) {
                 changes.accept(old.move().to(), entry(records.pending(old.move().to())));
             }

@@ -15,7 +15,7 @@ public record Failure(Cause cause, Handling handling, List<Change> changes, long
         /** The call got no verdict, as when a commit changed the target during its soak. */
         INTERRUPTED,
         REFUSED,
-        /** The time of the wave ended while the target was failing, drifted or silent. Its device may yet answer. */
+        /** The target was still failing, drifted or silent when the planner stopped waiting for it. Its device may yet answer. */
         TIMED_OUT,
         CHECK_FAILED,
         /** The device has not recovered from a value that the tree has withdrawn; see {@link RecoveryHolds}. */

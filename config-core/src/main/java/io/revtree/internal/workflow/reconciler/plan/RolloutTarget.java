@@ -9,6 +9,17 @@ import org.jspecify.annotations.Nullable;
  * A target with changes that have not passed a wave. It is deleted when it has passed them all. Only {@link StageTransitions} changes it.
  * Immutable.
  *
+ * <p>It has three lists of changes. Suppose a switch was sent {@code mtu=90} and {@code vlan=2}, and failed, and a commit has then replaced the
+ * MTU by 1500:
+ *
+ * <ul>
+ *   <li>{@link #changes} are pending now: {@code mtu=1500} and {@code vlan=2}.
+ *   <li>{@link WaveStage#sent} are those of a call that awaits its verdict: none.
+ *   <li>{@link #failedWith} are those of the last failure: {@code mtu=90} and {@code vlan=2}.
+ * </ul>
+ *
+ * <p>The other lists follow from these. Here {@link #unresolved} is {@code vlan=2}, and {@link #untried} is {@code mtu=1500}.
+ *
  * @param failure null unless a call has ended without a pass
  * @param queuePosition the number of the last wave that it entered, or else of the last wave when it began to wait. The lowest goes first
  */

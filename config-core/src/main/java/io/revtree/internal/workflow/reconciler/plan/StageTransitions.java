@@ -21,8 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one target in the waves: a pure function from a {@link RolloutTarget} and an event to the next state and an effect. It
- * reads no other target. An event that does not concern the present stage changes nothing.
+ * The state machine of one target in the waves: a pure function from a {@link RolloutTarget} and a {@link RolloutEvent} to the next state and an
+ * effect. It reads no other target. The comment of {@code RolloutTarget} explains its lists of changes.
+ *
+ * <p>News of a device may come in any stage, and changes nothing where it does not apply. The planner raises its own events only for targets in
+ * the right stage.
  */
 final class StageTransitions {
 
@@ -143,7 +146,7 @@ final class StageTransitions {
                 .at(stage instanceof FreeCalled ? new Retrying(stage.sent(), RetryPermit.NONE) : HELD);
     }
 
-    /** A roll-out ends when only free targets are left, so their changes get the number 0 instead of its own. */
+    /** Frees a target. Its changes leave their roll-outs, since a roll-out is deleted when only free targets are left in it. */
     private RolloutTarget freed(RolloutTarget target) {
         return target.isFree()
                 ? target
@@ -198,6 +201,7 @@ final class StageTransitions {
         } else if (stage instanceof Retrying && !stage.sent().isEmpty()) {
             return returned(stage.sent());
         }
+        // A retry without changes has only brought back the passed input, and needs no wave, like a free call.
         return stage instanceof Retrying || stage instanceof FreeCalled ? passed(stage.sent()) : to(old);
     }
 
@@ -332,10 +336,11 @@ final class StageTransitions {
                 .filter(change -> !done.contains(change.id()))
                 .toList();
         PendingChanges rest = new PendingChanges(
-                left, old.ring(), old.pending().move(), old.pending().since(), ByteString.EMPTY);
+                left, old.ring(), old.pending().move(), old.pending().since(), /* inputs= */ ByteString.EMPTY);
         return new Transition(old.with(rest).at(HELD).withFailure(null), Effect.RECORD_PASS, passed);
     }
 
+    /** A new failure is tolerated at first. {@link Halts} then decides by all failures of the wave whether it halts. */
     private Transition failed(Cause cause, List<Change> changes) {
         return changes.isEmpty()
                 ? to(accepted(cause)) // it has failed with its passed input, so no change is to blame
@@ -348,7 +353,7 @@ final class StageTransitions {
         return old.at(HELD).withFailure(new Failure(cause, Handling.ACCEPTED, old.tried(), wave));
     }
 
-    /** Holds a target. If its call has no verdict yet, a failure remembers the sent changes; an earlier one keeps its cause and handling. */
+    /** Makes a target wait. If its call has no verdict yet, a failure remembers the sent changes; an earlier one keeps its cause and handling. */
     private RolloutTarget interrupted(RolloutTarget target) {
         if (!target.awaitsVerdict()) {
             return target.at(HELD);

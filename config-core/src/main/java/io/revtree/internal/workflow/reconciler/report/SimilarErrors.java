@@ -54,7 +54,7 @@ final class SimilarErrors {
         return groups.values();
     }
 
-    /** Returns up to three forms of an error: with all keys of its path masked, with only the last one masked, and unmasked.  */
+    /** Returns up to three forms of an error: with all segments of its path masked, with only the last one masked, and with none.  */
     private static List<String> forms(String plain, String path) {
         List<String> segments = ConfigPath.parse(path).segments();
         List<String> last = segments.subList(Math.max(0, segments.size() - 1), segments.size());

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts about the agent of each target: its last sign of life, and its last call. Only reads are thread-safe.
  *
- * <p>An agent asks a server for its next call, and the request stays open until there is one. An agent that has not asked for 90 seconds is
- * absent, and so is that of a new target until its first request. Only a reconciler with a driver, or records of release 0.4, have targets
- * without a row; these count as present.
+ * <p>An agent asks a server for its next call, and the request stays open until there is one. The holder of the lease marks an agent as absent
+ * when it has not asked for 90 seconds. A new target is absent until its first request. Only a reconciler with a driver, or records of release
+ * 0.4, have targets without a row; these count as present. The stored name for a health probe is "summoned".
  */
 public final class AgentTable {
 
@@ -106,7 +106,7 @@ public final class AgentTable {
     }
 
     /**
-     * Notes a request of an agent, which ends its absence.
+     * Notes a request of an agent. That ends its absence, unless a health probe waits for a newer request.
      *
      * @param isNew whether the request has just begun. One that has been open for a while does not answer a health probe, since a dead host
      *     leaves its connection open
@@ -116,8 +116,8 @@ public final class AgentTable {
         Sighting.Builder next = old.toBuilder().setSeen(Math.max(old.getSeen(), time));
         boolean isProbed = old.getIsSummoned();
         if (isNew || !isProbed) {
-            // An agent that comes back, unlike one that asks for the first time, counts as just returned for 90
-            // seconds.
+            // An agent that comes back, unlike one that asks for the first time, counts as just returned until it makes
+            // a request at least 90 seconds later.
             boolean comesBack = old.getIsAbsent() && old.getSeen() != NEVER;
             long returned = comesBack ? time : old.getReturned();
             next.clearIsSummoned().clearIsAbsent().setReturned(time - returned >= ABSENCE_MICROS ? NEVER : returned);
