@@ -42,7 +42,7 @@ final class EarlierWaveRows {
     private static Header converted(ScriptWorld world, Header.Builder header) {
         Commit head = world.branch().head().commit();
         Commit begin = world.anyOf(world.newest(2));
-        long number = 1 + world.random.nextInt(3);
+        long number = 1L + world.random.nextInt(3);
         String halt = world.any("", "", "roll-out halted");
         header.clearCarriers().clearHalts().clearBatches().clearProofs().clearReceipts();
         header.getStagingBuilder()

@@ -44,7 +44,7 @@ public final class StatusReport {
         // A disputed target is among the due ones, since commits wait for it, but operators see it as drifted.
         List<TargetState> due =
                 totals.due().stream().filter(row -> !row.isDisputed()).toList();
-        long disputed = totals.due().size() - due.size();
+        int disputed = totals.due().size() - due.size();
         return new ReconcilerStatus(
                 view.name(),
                 records.settings().pattern(),
