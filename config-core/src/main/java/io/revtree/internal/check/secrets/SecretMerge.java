@@ -13,10 +13,12 @@ import io.revtree.internal.tree.walk.LazyPath;
 import io.revtree.internal.tree.walk.NodePair;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,35 @@ public record SecretMerge(
         return secrets == null
                 ? own
                 : secrets.replaced(pair.place(), own, new SecretForms(secrets, keys, history).carrying(List.of(pair)));
+    }
+
+    /**
+     * Returns the tree of a head with a placeholder for each secret that a merge only reseals. The difference between the two is the part of
+     * the merge that looks like an edit, but is not one. All trees are hashed, and have one context.
+     *
+     * @param merged the result of the merge
+     * @param sealed that result as the gate has sealed it
+     * @param isUntraceable whether any text of the merged side may stand for the head's value, although the history does not link them
+     */
+    public Tree withResealingsAsEdits(Tree head, Tree merged, Tree sealed, boolean isUntraceable) {
+        if (secrets == null) {
+            return head;
+        }
+        SecretForms forms = new SecretForms(secrets, keys, history);
+        Function<SecretValue, ByteString> identity = isUntraceable ? SecretValue::context : forms::identity;
+        Set<ByteString> values = new HashSet<>();
+        Set<ByteString> texts = new HashSet<>();
+        List<NodePair> nodes = secrets.changes(sealed, head);
+        for (NodePair node : nodes) {
+            secrets.in(node.place(), node.place().in(merged)).forEach(value -> values.add(identity.apply(value)));
+            secrets.in(node.place(), node.before()).forEach(value -> texts.add(value.withContext()));
+        }
+        return secrets.replaced(head, nodes, value -> {
+            boolean isResealed = !forms.isValid(value)
+                    && !texts.contains(value.withContext())
+                    && values.contains(identity.apply(value));
+            return isResealed ? SecretsBySchema.HIDDEN : value.bytes();
+        });
     }
 
     /** Merges as {@link ThreeWayMerge#of(Tree, Tree, Tree, MergeSettings)} does. */

@@ -17,6 +17,7 @@ import io.revtree.store.BlobId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class SecretsBySchema {
 
     private static final int SCHEMAS_MAX = 16;
-    private static final ByteString HIDDEN = ByteString.copyFromUtf8(SealedText.PREFIX + "…");
+
+    /** A text that counts as sealed, and has no value. */
+    static final ByteString HIDDEN = ByteString.copyFromUtf8(SealedText.PREFIX + "…");
 
     private final Function<BlobId, TreeSchema> schemas;
     private final Function<BlobId, TreeContext> contexts;
@@ -61,6 +64,16 @@ public final class SecretsBySchema {
             recent.remove(recent.keySet().iterator().next());
         }
         return secrets;
+    }
+
+    /** Returns whether a change of the schema seals the stored values anew, because it brings another key or a further mark. */
+    public boolean reseals(BlobId earlier, BlobId later) {
+        TreeSchema was = schemas.apply(earlier);
+        TreeSchema now = schemas.apply(later);
+        return !earlier.equals(later)
+                && now.hasSecrets()
+                && !(Objects.equals(was.sealingKey(), now.sealingKey())
+                        && was.secretFields().containsAll(now.secretFields()));
     }
 
     /** Returns whether a value that was sealed under one schema is a secret with the same rules under a later one; false in doubt. */

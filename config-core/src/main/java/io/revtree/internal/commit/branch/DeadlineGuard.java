@@ -3,6 +3,7 @@ package io.revtree.internal.commit.branch;
 import io.revtree.internal.check.gate.CommitInfo;
 import io.revtree.internal.check.hooks.Guard;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.NavigableMap;
@@ -24,6 +25,13 @@ public interface DeadlineGuard {
 
     /** Returns the commits among the first parents of a head that can still be rolled back. */
     List<CommitObject> undecided(Branch branch, CommitObject head);
+
+    /**
+     * Refuses a merge that brings another key or other marks, if a rollback would then keep the secrets that it reseals.
+     *
+     * @param sealed the tree that the merge would store
+     */
+    void admitResealing(Branch branch, BranchHead head, BranchUpdate merge, Tree sealed, BlobId schema);
 
     /** Returns the rollbacks that may follow a commit with a schema on a head. */
     Guard.Rollbacks possibleRollbacks(Branch branch, BranchHead head, BlobId schema);

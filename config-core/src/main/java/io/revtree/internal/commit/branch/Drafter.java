@@ -51,7 +51,7 @@ final class Drafter {
     /** Maximum number of attempts when the store does not answer. A commit does not wait for an outage to end. */
     static final int UNAVAILABLE_MAX = 6;
 
-    /** The rule of the violation by which a preview tells that a migration must wait. */
+    /** The rule of the violation by which a preview tells that a migration or a resealing must wait. */
     private static final String WORKFLOW_RULE = "workflow";
 
     private final Repository repository;
@@ -59,6 +59,7 @@ final class Drafter {
     private final Supplier<BranchHead> landed;
     private final Gate gate;
     private final MigrationAdmission migrations;
+    private final ResealingAdmission resealings;
 
     /**
      * The state that an update gives the branch.
@@ -75,6 +76,12 @@ final class Drafter {
         void admit(BranchHead head, Tree tree, BlobId schema);
     }
 
+    /** The call of {@link DeadlineGuard#admitResealing} for this branch. */
+    @FunctionalInterface
+    interface ResealingAdmission {
+        void admit(BranchHead head, BranchUpdate merge, Tree sealed, BlobId schema);
+    }
+
     /**
      * @param landed returns the newest head that is known to be in the store
      * @param timeLimit runs checks within a commit
@@ -84,8 +91,10 @@ final class Drafter {
             String branch,
             Supplier<BranchHead> landed,
             TimeLimit timeLimit,
-            MigrationAdmission migrations) {
+            MigrationAdmission migrations,
+            ResealingAdmission resealings) {
         this.migrations = migrations;
+        this.resealings = resealings;
         this.repository = repository;
         this.branch = branch;
         this.landed = landed;
@@ -257,7 +266,7 @@ final class Drafter {
                 : commit(base, info, next, update.secondParent());
     }
 
-    /** Refuses values that the next schema cannot hold, and a migration for which the workflows of the branch are not ready. */
+    /** Refuses values that the next schema cannot hold, and a migration or a merged resealing for which the workflows are not ready. */
     private void checkSchema(BranchHead base, BranchUpdate update, NextState next) {
         if (!next.moves()) {
             return;
@@ -273,6 +282,12 @@ final class Drafter {
                         schema, repository.schemas().read(older))) {
             OneofCheck.checkAll(next.tree()
                     .in(repository.storedContext(next.schema()), landed.get().tree()));
+        }
+        // A migration is refused while any commit waits.
+        if (update.secondParent() != null
+                && repository.secrets().reseals(older, next.schema())
+                && !repository.schemas().bringsMigration(older, next.schema())) {
+            resealings.admit(base, update, next.tree(), next.schema());
         }
         if (schema.migrations().isEmpty()) {
             return;

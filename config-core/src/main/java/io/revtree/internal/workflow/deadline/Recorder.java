@@ -20,11 +20,14 @@ import io.revtree.internal.commit.refs.StoreMeta;
 import io.revtree.internal.commit.repository.ProgramSchema;
 import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.history.index.HistoryIndex;
+import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.internal.workflow.records.RecordIds;
 import io.revtree.status.Deadline;
 import io.revtree.store.BlobId;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -164,6 +167,22 @@ final class Recorder implements DeadlineGuard {
     public Guard.Rollbacks possibleRollbacks(Branch branch, BranchHead head, BlobId schema) {
         return (change, protect, readable) -> new PossibleRollbacks(repository, history, branch, head, schema)
                 .check(change, undecidedWithDrafts(branch, head.commit()), protect, readable);
+    }
+
+    @Override
+    public void admitResealing(Branch branch, BranchHead head, BranchUpdate merge, Tree sealed, BlobId schema) {
+        // The merge confirms some commits, and others are inherited from the branch on which they would be rolled back.
+        Set<BlobId> safe = new HashSet<>();
+        waitingMerges(branch, head, Objects.requireNonNull(merge.secondParent()))
+                .forEach(commit -> safe.add(commit.id()));
+        records.read().stream()
+                .filter(entry ->
+                        DeadlineRecords.isUndecided(entry) && !entry.getBranch().equals(branch.name()))
+                .forEach(entry -> safe.add(RecordIds.id(entry.getCommit())));
+        undecidedWithDrafts(branch, head.commit()).stream()
+                .filter(commit -> !safe.contains(commit.id()))
+                .sorted(Comparator.comparingLong(CommitObject::sequence))
+                .forEach(new ResealingMerge(repository, history, branch, head, merge, sealed, schema)::check);
     }
 
     /** The drafts are read first, so that one which is published meanwhile is found by its record. */

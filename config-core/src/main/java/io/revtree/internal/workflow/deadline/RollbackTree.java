@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So history is replayed twice, with the target and without it, and the difference of the two results is applied to the head. Both
  * replays skip the commits that were rolled back, and their rollbacks. Any other commit wins its conflicts with a {@link Replay}, unless it
- * only seals secrets anew.
+ * is an upgrade of the schema, which only seals secrets anew. {@link ResealingMerge} refuses the merges that would win by a resealing.
  *
  * <p>Commits are read only where the history index cannot rule them out. A commit costs a merge only if it touches a place at which a
  * replay differs from the real tree.
@@ -167,6 +167,18 @@ final class RollbackTree implements RollbackCursor.Result {
                 withoutTarget.following(now, changed, conflict -> MergeChoice.OURS));
     }
 
+    /** Returns whether one more commit, which changes that tree, would overwrite a place of the target's change. */
+    boolean isOverwrittenBy(Tree now, Tree changed) {
+        AtomicBoolean isOverwritten = new AtomicBoolean();
+        Replay unused = withoutTarget.following(now, changed, conflict -> {
+            if (isOfTarget(conflict)) {
+                isOverwritten.set(true);
+            }
+            return MergeChoice.OURS;
+        });
+        return isOverwritten.get();
+    }
+
     private Tree rolledBack(Tree now, @Nullable Replay with, Replay without) {
         // Only what an earlier rollback has left can conflict here: the edit of a hook, or a resealed secret.
         Tree replayed = with == null
@@ -270,8 +282,12 @@ final class RollbackTree implements RollbackCursor.Result {
                 });
     }
 
+    private boolean isOfTarget(Conflict conflict) {
+        return targetChange != null && targetChange.isMetBy(conflict);
+    }
+
     private void listIfOfTarget(Conflict conflict, CommitObject winner) {
-        if (targetChange != null && targetChange.isMetBy(conflict)) {
+        if (isOfTarget(conflict)) {
             overwritten.add((conflict.path() + " " + conflict.field()).strip() + " ("
                     + winner.id().toString().substring(0, 12) + " by " + winner.author() + ")");
         }
