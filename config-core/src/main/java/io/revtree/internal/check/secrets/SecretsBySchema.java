@@ -68,10 +68,12 @@ public final class SecretsBySchema {
 
     /** Returns whether a change of the schema seals the stored values anew, because it brings another key or a further mark. */
     public boolean reseals(BlobId earlier, BlobId later) {
+        if (earlier.equals(later)) {
+            return false;
+        }
         TreeSchema was = schemas.apply(earlier);
         TreeSchema now = schemas.apply(later);
-        return !earlier.equals(later)
-                && now.hasSecrets()
+        return now.hasSecrets()
                 && !(Objects.equals(was.sealingKey(), now.sealingKey())
                         && was.secretFields().containsAll(now.secretFields()));
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.revtree.internal.tree.prolly.Difference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
