@@ -39,6 +39,9 @@ public final class CallResult {
 
     private final Result row;
 
+    /** Decoded at its first use, since a comparison needs it several times for each target. */
+    private @Nullable TargetInput input;
+
     CallResult(Result row) {
         this.row = row;
     }
@@ -62,7 +65,12 @@ public final class CallResult {
     }
 
     public TargetInput input() {
-        return decode(row);
+        TargetInput known = input;
+        if (known == null) {
+            known = decode(row);
+            input = known;
+        }
+        return known;
     }
 
     /** Returns the input of a call, or that of a target without a node for null. */
@@ -86,7 +94,7 @@ public final class CallResult {
 
     /** Returns the reads of the last successful call. */
     public List<ReadResult> appliedReads() {
-        return decode(appliedRows());
+        return hasFailed() ? decode(appliedRows()) : input().reads();
     }
 
     private List<ReadDigest> appliedRows() {
@@ -149,9 +157,9 @@ public final class CallResult {
 
     /** Returns this result with other digests, given an edit of its input and one of a list of reads. */
     public CallResult withDigests(UnaryOperator<TargetInput> ofInput, UnaryOperator<List<ReadResult>> ofReads) {
-        TargetInput input = ofInput.apply(input());
+        TargetInput edited = ofInput.apply(input());
         Result.Builder next =
-                row.toBuilder().setDigest(input.digest()).clearReads().addAllReads(encode(input.reads()));
+                row.toBuilder().setDigest(edited.digest()).clearReads().addAllReads(encode(edited.reads()));
         if (hasApplied()) {
             next.getAppliedBuilder()
                     .clearReads()
