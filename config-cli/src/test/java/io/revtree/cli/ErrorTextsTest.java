@@ -49,6 +49,9 @@ class ErrorTextsTest {
             "RequestException", // removes the path, which it has as data
             "StoreAddress"); // shows a URL as the user gave it
 
+    /** The classes that write a part of a commit's message in a fixed form, and read it again, since no other field is stored for it. */
+    private static final Set<String> OF_STORED_MESSAGES = Set.of("Listing", "UndoTrailer");
+
     private static final String SOURCE =
             "(?:\\b(?:getMessage|getLocalizedMessage|getDescription|problem|reason|remedy)\\(\\)|\"detail\")";
     private static final String OPERATION =
@@ -72,7 +75,8 @@ class ErrorTextsTest {
 
         assertThat(found)
                 .isNotEmpty()
-                .isSubsetOf(Stream.concat(OF_THIRD_PARTIES.stream(), INDEPENDENT_OF_WORDS.stream())
+                .isSubsetOf(Stream.of(OF_THIRD_PARTIES, INDEPENDENT_OF_WORDS, OF_STORED_MESSAGES)
+                        .flatMap(Set::stream)
                         .toList());
     }
 

@@ -78,7 +78,7 @@ public record Change(
         return kind != Kind.FIELD && kind != Kind.ELEMENTS && kind != Kind.READ;
     }
 
-    /** Returns whether the change is in the {@linkplain ChangeGroup groups} of its commit and its author. */
+    /** Returns whether the change is in the {@linkplain PendingChangeGroup groups} of its commit and its author. */
     boolean countsForCommit() {
         return kind != Kind.DEPARTURE && kind != Kind.REPETITION;
     }

@@ -82,20 +82,20 @@ final class Halts {
         if (ofLastWave.isEmpty()) {
             return;
         }
-        Map<ChangeGroup, Long> failures = count(tolerated.stream().map(RolloutTarget::failedWith));
-        Map<ChangeGroup, Long> pending = count(all.stream().map(RolloutTarget::changes));
-        Map<ChangeGroup, Long> successes =
+        Map<PendingChangeGroup, Long> failures = count(tolerated.stream().map(RolloutTarget::failedWith));
+        Map<PendingChangeGroup, Long> pending = count(all.stream().map(RolloutTarget::changes));
+        Map<PendingChangeGroup, Long> successes =
                 count(all.stream().filter(RolloutTarget::isInWave).map(RolloutTarget::tried));
         state.passed().counts().forEach((group, count) -> successes.merge(group, count, Long::sum));
-        Predicate<ChangeGroup> maySucceed = group -> successes.getOrDefault(group, 0L) > 0;
-        ToLongFunction<RolloutTarget> failedAlike = target -> ChangeGroup.allOf(target.failedWith()).stream()
+        Predicate<PendingChangeGroup> maySucceed = group -> successes.getOrDefault(group, 0L) > 0;
+        ToLongFunction<RolloutTarget> failedAlike = target -> PendingChangeGroup.allOf(target.failedWith()).stream()
                 .mapToLong(group -> failures.getOrDefault(group, 0L))
                 .max()
                 .orElse(0);
 
         Map<Set<String>, List<RolloutTarget>> halting = new LinkedHashMap<>();
         for (RolloutTarget target : ofLastWave) {
-            Set<ChangeGroup> groups = ChangeGroup.allOf(target.failedWith());
+            Set<PendingChangeGroup> groups = PendingChangeGroup.allOf(target.failedWith());
             if (failedAlike.applyAsLong(target) > rules.tolerance()
                     || groups.stream().noneMatch(maySucceed)
                     || groups.stream()
@@ -122,9 +122,10 @@ final class Halts {
                         + (cause == Halt.Cause.TIMED_OUT ? " or took more than " + rules.timeout() : "");
     }
 
-    private static Map<ChangeGroup, Long> count(Stream<List<Change>> ofTargets) {
-        Map<ChangeGroup, Long> counts = new HashMap<>();
-        ofTargets.forEach(changes -> ChangeGroup.allOf(changes).forEach(group -> counts.merge(group, 1L, Long::sum)));
+    private static Map<PendingChangeGroup, Long> count(Stream<List<Change>> ofTargets) {
+        Map<PendingChangeGroup, Long> counts = new HashMap<>();
+        ofTargets.forEach(
+                changes -> PendingChangeGroup.allOf(changes).forEach(group -> counts.merge(group, 1L, Long::sum)));
         return counts;
     }
 
@@ -172,7 +173,7 @@ final class Halts {
         Stream<String> passed = state.passed()
                 .in(changes.stream()
                         .flatMap(List::stream)
-                        .map(ChangeGroup::ofRolloutInPlace)
+                        .map(PendingChangeGroup::ofRolloutInPlace)
                         .collect(Collectors.toSet()));
         Stream<String> exposed =
                 targets.stream().filter(RolloutTarget::isExposed).map(RolloutTarget::path);
@@ -212,8 +213,8 @@ final class Halts {
     // Ends
 
     private void review() {
-        Set<ChangeGroup> pending = state.pendingGroups();
-        Predicate<Change> isPending = change -> pending.contains(ChangeGroup.ofValue(change));
+        Set<PendingChangeGroup> pending = state.pendingGroups();
+        Predicate<Change> isPending = change -> pending.contains(PendingChangeGroup.ofValue(change));
 
         // 1. A stop lasts until no change is pending in its places, so that a further edit does not end it.
         state.endHalts(halt -> halt.isStop() && !hasPendingChange(halt.places()));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A {@link Halt} holds it.
- *   <li>A {@linkplain RolloutTarget#isBlocker blocker} has failed with a change in one of its {@linkplain ChangeGroup#holdingOf groups}.
+ *   <li>A {@linkplain RolloutTarget#isBlocker blocker} has failed with a change in one of its {@linkplain PendingChangeGroup#holdingOf groups}.
  *   <li>A <em>predecessor</em> in a lower {@link Ring} has yet to pass a change in one of these groups.
  * </ul>
  */
@@ -23,10 +23,10 @@ public final class Holds {
     private final List<Halt> halts;
 
     /** One blocker for each group; a stuck one if there is any. */
-    private final Map<ChangeGroup, RolloutTarget> blockers = new HashMap<>();
+    private final Map<PendingChangeGroup, RolloutTarget> blockers = new HashMap<>();
 
     /** One target in the lowest ring for each group; a present one if there is any. */
-    private final Map<ChangeGroup, RolloutTarget> lowest = new HashMap<>();
+    private final Map<PendingChangeGroup, RolloutTarget> lowest = new HashMap<>();
 
     public Holds(RolloutState state, WaveRules rules) {
         this.halts = state.halts();
@@ -34,7 +34,7 @@ public final class Holds {
                 BinaryOperator.minBy(Comparator.comparing(RolloutTarget::ring).thenComparing(RolloutTarget::isAbsent));
         for (RolloutTarget target : state.needingWave()) {
             if (target.isBlocker()) {
-                ChangeGroup.holdingOf(target.unresolved())
+                PendingChangeGroup.holdingOf(target.unresolved())
                         .forEach(group -> blockers.merge(group, target, (one, other) -> isStuck(one) ? one : other));
             }
             if (!target.ring().equals(Ring.UNSET)) {
@@ -48,17 +48,17 @@ public final class Holds {
      * That may last for weeks, so two kinds of group are left out then: its roll-outs, which later commits of other teams may join; and the
      * values with which it was added, which many other hosts get for reasons of their own.
      */
-    private static Set<ChangeGroup> groupsThatWaitFor(RolloutTarget target, WaveRules rules) {
+    private static Set<PendingChangeGroup> groupsThatWaitFor(RolloutTarget target, WaveRules rules) {
         if (target.isAbsent() ? rules.excusesAbsent() : target.isTolerated()) {
             return Set.of();
         }
-        Set<ChangeGroup> groups = ChangeGroup.holdingOf(target.changes());
+        Set<PendingChangeGroup> groups = PendingChangeGroup.holdingOf(target.changes());
         if (target.isAbsent()) {
-            target.changes().forEach(change -> groups.remove(ChangeGroup.ofRolloutInPlace(change)));
-            initialValues(target).forEach(change -> groups.remove(ChangeGroup.ofValue(change)));
+            target.changes().forEach(change -> groups.remove(PendingChangeGroup.ofRolloutInPlace(change)));
+            initialValues(target).forEach(change -> groups.remove(PendingChangeGroup.ofValue(change)));
         }
         if (target.isTolerated()) {
-            groups.removeAll(ChangeGroup.holdingOf(target.failedWith()));
+            groups.removeAll(PendingChangeGroup.holdingOf(target.failedWith()));
         }
         return groups;
     }
@@ -99,8 +99,8 @@ public final class Holds {
         if (blockers.isEmpty()) {
             return null;
         }
-        Set<ChangeGroup> own = ChangeGroup.holdingOf(target.unresolved());
-        return ChangeGroup.holdingOf(target.changes()).stream()
+        Set<PendingChangeGroup> own = PendingChangeGroup.holdingOf(target.unresolved());
+        return PendingChangeGroup.holdingOf(target.changes()).stream()
                 .filter(group -> !own.contains(group))
                 .flatMap(group -> Stream.ofNullable(blockers.get(group)))
                 .max(Comparator.comparing(this::isStuck))
@@ -111,7 +111,8 @@ public final class Holds {
     boolean wantsFailedValue(RolloutTarget target) {
         Set<Long> own = Change.ids(target.unresolved());
         return target.changes().stream()
-                .anyMatch(change -> !own.contains(change.id()) && blockers.containsKey(ChangeGroup.ofValue(change)));
+                .anyMatch(change ->
+                        !own.contains(change.id()) && blockers.containsKey(PendingChangeGroup.ofValue(change)));
     }
 
     /** Returns whether a blocker cannot enter a wave. */
@@ -136,7 +137,7 @@ public final class Holds {
         if (lowest.isEmpty() || target.isBlocker()) {
             return null;
         }
-        return ChangeGroup.holdingOf(target.changes()).stream()
+        return PendingChangeGroup.holdingOf(target.changes()).stream()
                 .flatMap(group -> Stream.ofNullable(lowest.get(group)))
                 .filter(other -> other.ring().compareTo(target.ring()) < 0)
                 .max(Comparator.comparing(RolloutTarget::isAbsent))

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class PassedTargets {
 
     /** The targets that have passed with the same groups, which share one row. A target is in at most one cohort. */
-    public record Cohort(Set<ChangeGroup> groups, List<String> targets) {}
+    public record Cohort(Set<PendingChangeGroup> groups, List<String> targets) {}
 
     /** The changes with which a target has passed, and those of them that {@linkplain RolloutTarget#provenByPass count for all targets}. */
     record Pass(List<Change> sent, List<Change> proven) {}
@@ -34,8 +34,8 @@ public final class PassedTargets {
     }
 
     /** Returns the numbers of targets by group. */
-    public Map<ChangeGroup, Long> counts() {
-        Map<ChangeGroup, Long> counts = new HashMap<>();
+    public Map<PendingChangeGroup, Long> counts() {
+        Map<PendingChangeGroup, Long> counts = new HashMap<>();
         cohorts.values()
                 .forEach(cohort ->
                         cohort.groups.forEach(group -> counts.merge(group, (long) cohort.targets.size(), Long::sum)));
@@ -43,19 +43,19 @@ public final class PassedTargets {
     }
 
     /** Returns the targets that have passed in any of some groups. */
-    Stream<String> in(Set<ChangeGroup> groups) {
+    Stream<String> in(Set<PendingChangeGroup> groups) {
         return cohorts.values().stream()
                 .filter(cohort -> cohort.groups.stream().anyMatch(groups::contains))
                 .flatMap(cohort -> cohort.targets.stream());
     }
 
     /** Adds the passes of some targets, and forgets the groups that are no longer pending. */
-    void update(Map<String, Pass> passes, Set<ChangeGroup> pending) {
+    void update(Map<String, Pass> passes, Set<PendingChangeGroup> pending) {
         // 1. Shrink the cohorts to the pending groups, and take the targets out that pass again.
-        Map<Set<ChangeGroup>, List<String>> next = new HashMap<>();
-        Map<String, Set<ChangeGroup>> earlier = new HashMap<>();
+        Map<Set<PendingChangeGroup>, List<String>> next = new HashMap<>();
+        Map<String, Set<PendingChangeGroup>> earlier = new HashMap<>();
         for (Cohort cohort : cohorts.values()) {
-            Set<ChangeGroup> groups =
+            Set<PendingChangeGroup> groups =
                     cohort.groups.stream().filter(pending::contains).collect(Collectors.toSet());
             List<String> same = next.computeIfAbsent(groups, first -> new ArrayList<>());
             for (String target : cohort.targets) {
@@ -70,11 +70,11 @@ public final class PassedTargets {
         // 2. Put each passing target into the cohort of its new and its earlier groups.
         var counted = new ChangesCache<>(changes -> countedGroups(changes, pending));
         passes.forEach((target, pass) -> {
-            Set<ChangeGroup> groups = counted.apply(pass.proven);
+            Set<PendingChangeGroup> groups = counted.apply(pass.proven);
             if (!pass.proven.equals(pass.sent)) {
                 groups = new HashSet<>(groups);
                 counted.apply(pass.sent).stream()
-                        .map(ChangeGroup.recoveryOf(pass.sent))
+                        .map(PendingChangeGroup.recoveryOf(pass.sent))
                         .filter(pending::contains)
                         .forEach(groups::add);
             }
@@ -89,7 +89,7 @@ public final class PassedTargets {
         Map<Long, Cohort> kept = new HashMap<>();
         next.forEach((groups, targets) -> {
             if (!groups.isEmpty() && !targets.isEmpty()) {
-                kept.put(groups.stream().mapToLong(ChangeGroup::id).sum(), new Cohort(groups, targets));
+                kept.put(groups.stream().mapToLong(PendingChangeGroup::id).sum(), new Cohort(groups, targets));
             }
         });
         List.copyOf(cohorts.keySet()).stream()
@@ -99,11 +99,11 @@ public final class PassedTargets {
     }
 
     /** Each new change begins in the roll-out 0, so a pass there must not count: it would spare later changes their canary. */
-    private static Set<ChangeGroup> countedGroups(List<Change> changes, Set<ChangeGroup> pending) {
-        Set<ChangeGroup> groups = ChangeGroup.allOf(changes);
+    private static Set<PendingChangeGroup> countedGroups(List<Change> changes, Set<PendingChangeGroup> pending) {
+        Set<PendingChangeGroup> groups = PendingChangeGroup.allOf(changes);
         for (Change change : changes) {
-            groups.remove(ChangeGroup.ofRolloutInPlace(change.inRollout(0)));
-            groups.remove(ChangeGroup.ofAuthorInPlace(change));
+            groups.remove(PendingChangeGroup.ofRolloutInPlace(change.inRollout(0)));
+            groups.remove(PendingChangeGroup.ofAuthorInPlace(change));
         }
         groups.retainAll(pending);
         return groups;

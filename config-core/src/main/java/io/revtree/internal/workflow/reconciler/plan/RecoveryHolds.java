@@ -31,8 +31,8 @@ final class RecoveryHolds {
     /** The numbers of healthy targets by the ids of their pending changes. */
     private final Map<Long, Long> targetsByChange = new HashMap<>();
 
-    /** The newest commit with a pending value for a single target, by {@link ChangeGroup#ofAuthorInPlace}. */
-    private final Map<ChangeGroup, Long> newestSingleValue = new HashMap<>();
+    /** The newest commit with a pending value for a single target, by {@link PendingChangeGroup#ofAuthorInPlace}. */
+    private final Map<PendingChangeGroup, Long> newestSingleValue = new HashMap<>();
 
     /** @param head the sequence of the commit that withdraws a value. Its own changes are the remedy, and never count as similar */
     RecoveryHolds(RolloutState state, WaveRules rules, long head) {
@@ -53,13 +53,14 @@ final class RecoveryHolds {
                                 && change.commit() < head
                                 && targetsByChange.getOrDefault(change.id(), 0L) == 1)
                         .forEach(change -> newestSingleValue.merge(
-                                ChangeGroup.ofAuthorInPlace(change), change.commit(), Math::max)));
+                                PendingChangeGroup.ofAuthorInPlace(change), change.commit(), Math::max)));
     }
 
     private boolean haveSimilarChanges(List<Change> withdrawn) {
         return withdrawn.stream()
                 .anyMatch(change -> targetsByChange.containsKey(change.id())
-                        || newestSingleValue.getOrDefault(ChangeGroup.ofAuthorInPlace(change), -1L) >= change.commit());
+                        || newestSingleValue.getOrDefault(PendingChangeGroup.ofAuthorInPlace(change), -1L)
+                                >= change.commit());
     }
 
     /**
@@ -120,24 +121,24 @@ final class RecoveryHolds {
      * recognises a slow script, which makes each commit after the rollback of the last one, and so never has similar changes pending.
      */
     private boolean hasFailedElsewhere(Halt halt, List<Change> withdrawn) {
-        Set<ChangeGroup> scripts = withdrawn.stream()
+        Set<PendingChangeGroup> scripts = withdrawn.stream()
                 .filter(change -> change.kind() == Change.Kind.FIELD)
-                .map(ChangeGroup::ofAuthorInPlace)
+                .map(PendingChangeGroup::ofAuthorInPlace)
                 .collect(Collectors.toSet());
         return state.targets().stream()
                 .filter(target -> target.isFree() && !halt.targets().contains(target.path()))
                 .flatMap(target -> target.failedWith().stream())
-                .anyMatch(change -> scripts.contains(ChangeGroup.ofAuthorInPlace(change)));
+                .anyMatch(change -> scripts.contains(PendingChangeGroup.ofAuthorInPlace(change)));
     }
 
     /** Stores a halt. To keep it small, it has only the values that are pending elsewhere, and the oldest one of each author and place. */
     private void put(long number, String error, List<Change> withdrawn, List<RolloutTarget> targets) {
         Map<Long, Change> changes = new TreeMap<>();
-        Set<ChangeGroup> scripts = new HashSet<>();
+        Set<PendingChangeGroup> scripts = new HashSet<>();
         for (Change change : withdrawn.stream()
                 .sorted(Comparator.comparingLong(Change::commit))
                 .toList()) {
-            if (scripts.add(ChangeGroup.ofAuthorInPlace(change)) || targetsByChange.containsKey(change.id())) {
+            if (scripts.add(PendingChangeGroup.ofAuthorInPlace(change)) || targetsByChange.containsKey(change.id())) {
                 changes.put(change.id(), change);
             }
         }

@@ -102,28 +102,28 @@ record RolloutGrouping(RolloutState state, RolloutRecord.Start start) {
      * its canaries turn out to be off one by one, and each part would then have a canary of its own in the same wave.
      */
     void reuniteUntried() {
-        Set<ChangeGroup> tried = new HashSet<>(state.passed().counts().keySet());
-        Consumer<Change> noteTried = change -> tried.add(ChangeGroup.ofAuthorInRollout(change));
+        Set<PendingChangeGroup> tried = new HashSet<>(state.passed().counts().keySet());
+        Consumer<Change> noteTried = change -> tried.add(PendingChangeGroup.ofAuthorInRollout(change));
         ChangesCache.forEachRun(
                 state.needingWave(), RolloutTarget::unresolved, (changes, count) -> changes.forEach(noteTried));
         state.halts().forEach(halt -> halt.changes().values().forEach(noteTried));
 
-        Map<ChangeGroup, Set<ChangeGroup>> partsByScript = new HashMap<>();
+        Map<PendingChangeGroup, Set<PendingChangeGroup>> partsByScript = new HashMap<>();
         ChangesCache.forEachRun(
                 state.needingWave(),
                 RolloutTarget::changes,
                 (changes, count) -> changes.stream()
-                        .filter(change ->
-                                change.countsForCommit() && !tried.contains(ChangeGroup.ofAuthorInRollout(change)))
+                        .filter(change -> change.countsForCommit()
+                                && !tried.contains(PendingChangeGroup.ofAuthorInRollout(change)))
                         .forEach(change -> partsByScript
-                                .computeIfAbsent(ChangeGroup.ofAuthorInPlace(change), first -> new HashSet<>())
-                                .add(ChangeGroup.ofAuthorInRollout(change))));
-        Set<ChangeGroup> spread = partsByScript.values().stream()
+                                .computeIfAbsent(PendingChangeGroup.ofAuthorInPlace(change), first -> new HashSet<>())
+                                .add(PendingChangeGroup.ofAuthorInRollout(change))));
+        Set<PendingChangeGroup> spread = partsByScript.values().stream()
                 .filter(parts -> parts.size() > 1)
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
         if (!spread.isEmpty()) {
-            renumber(change -> spread.contains(ChangeGroup.ofAuthorInRollout(change)), change -> 0);
+            renumber(change -> spread.contains(PendingChangeGroup.ofAuthorInRollout(change)), change -> 0);
         }
     }
 

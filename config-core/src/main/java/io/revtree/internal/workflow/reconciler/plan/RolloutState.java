@@ -148,15 +148,17 @@ public final class RolloutState {
     }
 
     /** Returns the groups of all changes that still need a wave, and the recovery groups of the failed targets. */
-    Set<ChangeGroup> pendingGroups() {
-        Set<ChangeGroup> groups = new HashSet<>();
+    Set<PendingChangeGroup> pendingGroups() {
+        Set<PendingChangeGroup> groups = new HashSet<>();
         ChangesCache.forEachRun(
-                needingWave(), RolloutTarget::changes, (changes, count) -> groups.addAll(ChangeGroup.allOf(changes)));
+                needingWave(),
+                RolloutTarget::changes,
+                (changes, count) -> groups.addAll(PendingChangeGroup.allOf(changes)));
         ChangesCache.forEachRun(
                 needingWave(),
                 target -> target.failure() == null ? List.of() : target.changes(),
-                (changes, count) -> ChangeGroup.allOf(changes).stream()
-                        .map(ChangeGroup.recoveryOf(changes))
+                (changes, count) -> PendingChangeGroup.allOf(changes).stream()
+                        .map(PendingChangeGroup.recoveryOf(changes))
                         .forEach(groups::add));
         return groups;
     }
@@ -166,9 +168,11 @@ public final class RolloutState {
         List<RolloutTarget> applied = wave().stream()
                 .filter(member -> member.stage() instanceof WaveStage.Applied)
                 .toList();
-        Set<ChangeGroup> groups = new HashSet<>();
+        Set<PendingChangeGroup> groups = new HashSet<>();
         ChangesCache.forEachRun(
-                applied, member -> member.stage().sent(), (sent, count) -> groups.addAll(ChangeGroup.holdingOf(sent)));
+                applied,
+                member -> member.stage().sent(),
+                (sent, count) -> groups.addAll(PendingChangeGroup.holdingOf(sent)));
         Stream<String> healthy = passed.in(groups).filter(path -> {
             RolloutTarget target = targets.get(path);
             return target == null || !(target.isExposed() || target.isAbsent() || target.isRemoved());

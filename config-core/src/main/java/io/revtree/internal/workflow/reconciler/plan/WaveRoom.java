@@ -10,38 +10,40 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The number of further targets that each {@link ChangeGroup} may have in the wave that is being chosen. A group has no limit if its next wave
- * is its last one. Not thread-safe.
+ * The number of further targets that each {@link PendingChangeGroup} may have in the wave that is being chosen. A group has no limit if its
+ * next wave is its last one. Not thread-safe.
  */
 final class WaveRoom {
 
-    private final Map<ChangeGroup, Long> passed;
+    private final Map<PendingChangeGroup, Long> passed;
     private final WaveSizes sizes;
 
     /** The numbers of targets that have yet to pass, by group. */
-    private final Map<ChangeGroup, Long> waiting = new HashMap<>();
+    private final Map<PendingChangeGroup, Long> waiting = new HashMap<>();
 
     /** The room that is left, for the groups with a limit. */
-    private final Map<ChangeGroup, Long> left = new HashMap<>();
+    private final Map<PendingChangeGroup, Long> left = new HashMap<>();
 
-    private final ChangesCache<List<ChangeGroup>> limitedGroups = new ChangesCache<>(changes ->
-            ChangeGroup.allOf(changes).stream().filter(left::containsKey).toList());
-    private final ChangesCache<UnaryOperator<ChangeGroup>> recoveryGroups = new ChangesCache<>(ChangeGroup::recoveryOf);
+    private final ChangesCache<List<PendingChangeGroup>> limitedGroups = new ChangesCache<>(changes ->
+            PendingChangeGroup.allOf(changes).stream().filter(left::containsKey).toList());
+    private final ChangesCache<UnaryOperator<PendingChangeGroup>> recoveryGroups =
+            new ChangesCache<>(PendingChangeGroup::recoveryOf);
 
     /** @param passed the numbers of targets that have passed, by group */
-    WaveRoom(List<RolloutTarget> targets, Map<ChangeGroup, Long> passed, WaveSizes sizes) {
+    WaveRoom(List<RolloutTarget> targets, Map<PendingChangeGroup, Long> passed, WaveSizes sizes) {
         this.passed = passed;
         this.sizes = sizes;
         ChangesCache.forEachRun(
                 targets,
                 target -> target.isHandledAs(Failure.Handling.ACCEPTED) ? target.untried() : target.changes(),
                 (changes, count) ->
-                        ChangeGroup.allOf(changes).forEach(group -> waiting.merge(group, count, Long::sum)));
+                        PendingChangeGroup.allOf(changes).forEach(group -> waiting.merge(group, count, Long::sum)));
         // A device has the changes of its running call, even if the tree has withdrawn them since.
         for (RolloutTarget target : targets) {
             if (!target.stage().sent().isEmpty()) {
-                Set<ChangeGroup> withdrawn = ChangeGroup.allOf(target.stage().sent());
-                withdrawn.removeAll(ChangeGroup.allOf(target.changes()));
+                Set<PendingChangeGroup> withdrawn =
+                        PendingChangeGroup.allOf(target.stage().sent());
+                withdrawn.removeAll(PendingChangeGroup.allOf(target.changes()));
                 withdrawn.forEach(group -> waiting.merge(group, 1L, Long::sum));
             }
         }
@@ -60,16 +62,16 @@ final class WaveRoom {
 
     /** Returns the least room among the groups of these changes; nothing if none of them has a limit. */
     OptionalLong left(List<RolloutTarget> targets, Function<RolloutTarget, List<Change>> changes) {
-        List<ChangeGroup> groups = limitedGroups(targets, changes);
+        List<PendingChangeGroup> groups = limitedGroups(targets, changes);
         long least = Long.MAX_VALUE;
-        for (ChangeGroup group : groups) {
+        for (PendingChangeGroup group : groups) {
             least = Math.min(least, left(targets, group));
         }
         return groups.isEmpty() ? OptionalLong.empty() : OptionalLong.of(least);
     }
 
-    /** A failed target has more room if more failed targets than healthy ones have passed; see {@link ChangeGroup#recoveryOf}. */
-    private long left(List<RolloutTarget> targets, ChangeGroup group) {
+    /** A failed target has more room if more failed targets than healthy ones have passed; see {@link PendingChangeGroup#recoveryOf}. */
+    private long left(List<RolloutTarget> targets, PendingChangeGroup group) {
         long room = left.getOrDefault(group, 0L);
         RolloutTarget target = targets.get(0);
         if (target.failure() == null || targets.size() > 1) {
@@ -89,14 +91,14 @@ final class WaveRoom {
 
     /** Takes the room for the changes that a target has been sent. */
     void takeForSent(RolloutTarget target) {
-        takeIn(ChangeGroup.allOf(target.stage().sent()));
+        takeIn(PendingChangeGroup.allOf(target.stage().sent()));
     }
 
-    private void takeIn(Collection<ChangeGroup> groups) {
+    private void takeIn(Collection<PendingChangeGroup> groups) {
         groups.forEach(group -> left.computeIfPresent(group, (same, room) -> room - 1));
     }
 
-    private List<ChangeGroup> limitedGroups(
+    private List<PendingChangeGroup> limitedGroups(
             List<RolloutTarget> targets, Function<RolloutTarget, List<Change>> changes) {
         return limitedGroups.apply(
                 targets.size() == 1

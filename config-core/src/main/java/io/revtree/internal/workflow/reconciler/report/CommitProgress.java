@@ -4,8 +4,8 @@ import io.revtree.internal.workflow.reconciler.device.PendingMoves;
 import io.revtree.internal.workflow.reconciler.device.TargetPresence;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.plan.Change;
-import io.revtree.internal.workflow.reconciler.plan.ChangeGroup;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
+import io.revtree.internal.workflow.reconciler.plan.PendingChangeGroup;
 import io.revtree.internal.workflow.reconciler.plan.RolloutTarget;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
@@ -27,7 +27,7 @@ final class CommitProgress {
     private final LedgerRecords records;
     private final long at;
     private final Set<String> targets;
-    private final Map<ChangeGroup, Long> passed;
+    private final Map<PendingChangeGroup, Long> passed;
 
     CommitProgress(LedgerRecords records, CommitStep step) {
         this.records = records;
@@ -120,7 +120,7 @@ final class CommitProgress {
                 .filter(change -> change.kind() != Change.Kind.REPETITION)
                 .toList();
         List<Change> unpassed = all.stream()
-                .filter(change -> passed.getOrDefault(ChangeGroup.ofCommitInPlace(change), 0L) == 0)
+                .filter(change -> passed.getOrDefault(PendingChangeGroup.ofCommitInPlace(change), 0L) == 0)
                 .toList();
         return !all.isEmpty()
                 && (unpassed.isEmpty() ? all : unpassed)

@@ -54,7 +54,7 @@ public final class RolloutSync {
     private final PendingChangeSearch search;
     private final Planner planner;
 
-    /** Whether a commit has edited only failed targets, by its sequence. */
+    /** The answers of {@link #editsOnlyFailedTargets}, by the sequence of the commit. */
     private final Map<Long, Boolean> corrections = new HashMap<>();
 
     public RolloutSync(

@@ -2,11 +2,11 @@ package io.revtree.internal.workflow.reconciler.stored;
 
 import io.revtree.internal.workflow.reconciler.input.TargetKeys;
 import io.revtree.internal.workflow.reconciler.plan.Change;
-import io.revtree.internal.workflow.reconciler.plan.ChangeGroup;
 import io.revtree.internal.workflow.reconciler.plan.ChangesCache;
 import io.revtree.internal.workflow.reconciler.plan.Failure;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.plan.PassedTargets;
+import io.revtree.internal.workflow.reconciler.plan.PendingChangeGroup;
 import io.revtree.internal.workflow.reconciler.plan.PendingChanges;
 import io.revtree.internal.workflow.reconciler.plan.Presence;
 import io.revtree.internal.workflow.reconciler.plan.RetryPermit;
@@ -236,15 +236,17 @@ final class RolloutRows {
 
     static PassedTargets.Cohort cohort(ProofRow row) {
         return new PassedTargets.Cohort(
-                row.getIdsList().stream().map(ChangeGroup::new).collect(Collectors.toUnmodifiableSet()),
+                row.getIdsList().stream().map(PendingChangeGroup::new).collect(Collectors.toUnmodifiableSet()),
                 row.getTargetsList());
     }
 
     static ProofRow cohortRow(String key, PassedTargets.Cohort cohort) {
         return ProofRow.newBuilder()
                 .setKey(key)
-                .addAllIds(
-                        cohort.groups().stream().map(ChangeGroup::id).sorted().toList())
+                .addAllIds(cohort.groups().stream()
+                        .map(PendingChangeGroup::id)
+                        .sorted()
+                        .toList())
                 .addAllTargets(cohort.targets())
                 .build();
     }

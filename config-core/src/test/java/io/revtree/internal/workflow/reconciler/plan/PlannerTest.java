@@ -397,8 +397,8 @@ class PlannerTest {
         fleet.run();
         fleet.planner().waves().skip(1);
         assertThat(fleet.state.passed().counts())
-                .containsKey(ChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "b", "b", "1")))
-                .doesNotContainKey(ChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "a", "a", REFUSED)));
+                .containsKey(PendingChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "b", "b", "1")))
+                .doesNotContainKey(PendingChangeGroup.ofValue(Change.of(Change.Kind.FIELD, "a", "a", REFUSED)));
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the hash of the facts that the changes share, as it is stored
  */
-public record ChangeGroup(long id) {
+public record PendingChangeGroup(long id) {
 
     // The seed of a hash is four times the number of a commit or a roll-out, plus one of these, which keeps the kinds
     // apart.
@@ -36,32 +36,32 @@ public record ChangeGroup(long id) {
     private static final int COMMIT = 3;
 
     /** Returns the group of the changes with the same value in the same place. */
-    static ChangeGroup ofValue(Change change) {
-        return new ChangeGroup(change.id());
+    static PendingChangeGroup ofValue(Change change) {
+        return new PendingChangeGroup(change.id());
     }
 
-    private static ChangeGroup ofCommit(Change change) {
-        return new ChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT, ""));
+    private static PendingChangeGroup ofCommit(Change change) {
+        return new PendingChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT, ""));
     }
 
-    public static ChangeGroup ofCommitInPlace(Change change) {
-        return new ChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT_IN_PLACE, change.place()));
+    public static PendingChangeGroup ofCommitInPlace(Change change) {
+        return new PendingChangeGroup(StableHash.of(SEED_STEP * change.commit() + COMMIT_IN_PLACE, change.place()));
     }
 
-    static ChangeGroup ofRolloutInPlace(Change change) {
-        return new ChangeGroup(StableHash.of(SEED_STEP * change.rollout() + ROLLOUT_IN_PLACE, change.place()));
+    static PendingChangeGroup ofRolloutInPlace(Change change) {
+        return new PendingChangeGroup(StableHash.of(SEED_STEP * change.rollout() + ROLLOUT_IN_PLACE, change.place()));
     }
 
     /** Returns one author's share of {@link #ofRolloutInPlace}. The edit of one team must not be the canary of another team's script. */
-    static ChangeGroup ofAuthorInRollout(Change change) {
-        return new ChangeGroup(StableHash.of(ofRolloutInPlace(change).id + change.author()));
+    static PendingChangeGroup ofAuthorInRollout(Change change) {
+        return new PendingChangeGroup(StableHash.of(ofRolloutInPlace(change).id + change.author()));
     }
 
     /**
      * Returns the group of one author's changes in one place, whatever their roll-outs. A script that makes one commit for each target is one
      * such group.
      */
-    static ChangeGroup ofAuthorInPlace(Change change) {
+    static PendingChangeGroup ofAuthorInPlace(Change change) {
         return ofAuthorInRollout(change.inRollout(0));
     }
 
@@ -69,8 +69,8 @@ public record ChangeGroup(long id) {
      * Returns the groups through which a blocker, or a target in a lower ring, holds other targets: those of values, commits and roll-outs
      * within one place.
      */
-    static Set<ChangeGroup> holdingOf(Collection<Change> changes) {
-        Set<ChangeGroup> groups = new HashSet<>();
+    static Set<PendingChangeGroup> holdingOf(Collection<Change> changes) {
+        Set<PendingChangeGroup> groups = new HashSet<>();
         changes.forEach(change -> groups.add(ofValue(change)));
         for (Change change : changes) {
             if (change.kind() != Change.Kind.DEPARTURE) {
@@ -84,8 +84,8 @@ public record ChangeGroup(long id) {
     }
 
     /** Returns all groups of some changes, in which its target needs room. */
-    static Set<ChangeGroup> allOf(Collection<Change> changes) {
-        Set<ChangeGroup> groups = holdingOf(changes);
+    static Set<PendingChangeGroup> allOf(Collection<Change> changes) {
+        Set<PendingChangeGroup> groups = holdingOf(changes);
         for (Change change : changes) {
             if (change.countsForCommit()) {
                 groups.add(ofCommit(change));
@@ -104,18 +104,18 @@ public record ChangeGroup(long id) {
      * must not widen its waves for healthy switches. But each would then be one more canary, in 900 waves. So they count in the recovery group,
      * which widens the waves only for the other switches of the 900.
      */
-    static UnaryOperator<ChangeGroup> recoveryOf(Collection<Change> changes) {
+    static UnaryOperator<PendingChangeGroup> recoveryOf(Collection<Change> changes) {
         long places = changes.stream()
                 .map(Change::place)
                 .distinct()
                 .mapToLong(place -> StableHash.of(0, place))
                 .sum();
-        return group -> new ChangeGroup(StableHash.of(group.id + places));
+        return group -> new PendingChangeGroup(StableHash.of(group.id + places));
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ChangeGroup group && id == group.id;
+        return other instanceof PendingChangeGroup group && id == group.id;
     }
 
     /** The order of a set of groups breaks ties between targets, so it must not depend on how a JDK hashes records. */
