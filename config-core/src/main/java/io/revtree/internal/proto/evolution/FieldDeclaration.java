@@ -9,21 +9,21 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a schema declares about a field, apart from its name, number and options.
+ * The declaration of a field in a schema, without its name, number and options.
  *
  * @param type the type as a proto file spells it
  * @param key the names of the key fields of children; empty for children without a key, and for values
  */
 record FieldDeclaration(Content content, Label label, String type, List<String> key, FieldRole role) {
 
-    /** What a field holds: a value of its node, one child node, or a container. */
+    /** The content of a field: a value of its node, one child node, or a container. */
     enum Content {
         FIELD,
         CHILD,
         CHILDREN
     }
 
-    /** How many values a field can have. */
+    /** The cardinality of a field. */
     enum Label {
         SINGLE,
         MAP,

@@ -21,12 +21,12 @@ record SchemaDelta(Edit edit, SchemaChange line) {
         MESSAGE_REMOVED,
         FILE_OPTIONS,
 
-        /** Of a field or an enum value. */
+        /** A field or an enum value was added. */
         ADDED,
-        /** Of a field or an enum value. */
+        /** A field or an enum value was removed. */
         REMOVED,
         RENAMED,
-        /** Another {@link FieldDeclaration}. */
+        /** A field has a different {@link FieldDeclaration}. */
         REDECLARED,
         MERGE_POLICY,
         OPTIONS,
@@ -39,11 +39,11 @@ record SchemaDelta(Edit edit, SchemaChange line) {
     }
 
     /**
-     * What was done to which declaration. Two branches have made the same change if their edits are equal.
+     * One change of one declaration. Two branches have made the same change if their edits are equal.
      *
      * @param element the full name of the declaration, or the name of a file
      * @param number the number of a field or an enum value; 0 for other declarations
-     * @param values what tells two edits of one kind and declaration apart, such as the new name
+     * @param values the details that distinguish edits of the same kind and declaration, such as the new name
      */
     record Edit(Kind kind, String element, int number, List<?> values) {
 
