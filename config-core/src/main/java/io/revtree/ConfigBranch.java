@@ -32,6 +32,7 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.tree.pattern.PathPattern;
 import io.revtree.internal.tree.pattern.PatternCheck;
 import io.revtree.internal.workflow.apply.FolderCommit;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -354,8 +355,25 @@ public class ConfigBranch extends TreeEditor {
      * @throws RevisionNotFoundException if there is no such commit, or it is the one that created the tree
      */
     public PreparedCommit prepareRevert(String revision, Function<Conflict, MergeChoice> decide) {
+        return prepareRevert(List.of(revision), decide);
+    }
+
+    /**
+     * Prepares a {@link #revert(String, Function) revert} of several commits, which makes one commit or none. The commits are undone
+     * newest first. If there are several, each conflict {@linkplain Conflict#reverted names its commit}.
+     *
+     * <p>The preview and the commit throw {@link RejectedChangeException} if a commit has moved a node, and a reconciler could not
+     * recognise the move back in the combined change. Such commits can be reverted one by one.
+     *
+     * @param revisions the commits to undo, in any order, which are looked up now; a commit that is named twice counts once
+     * @param decide returns which side a conflict takes
+     * @return the revert, which has not run yet
+     * @throws RevisionNotFoundException if a commit does not exist, or is the one that created the tree
+     * @throws IllegalArgumentException if there is no revision, or there are more than 100
+     */
+    public PreparedCommit prepareRevert(List<String> revisions, Function<Conflict, MergeChoice> decide) {
         checkOpen();
-        return PreparedPatch.revert(writer, revision, decide);
+        return PreparedPatch.revert(writer, revisions, decide);
     }
 
     /**

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two changes of the same place that cannot both be kept. Conflicts are equal if their places and nodes are.
+ * Two changes of the same place that cannot both be kept. Conflicts are equal if their places, nodes and reverted commits are.
  *
  * @param path the absolute path of the node; in a container without keys, with its position on our side
  * @param field the field by proto name, with dots for plain sub-messages; empty if the whole node conflicts. A oneof is
@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param theirs the node on the side that is merged, which for a transaction is its own edit; or null if it does not
  *     exist there
  * @param values the value of the field on each side; none if the whole node conflicts
+ * @param reverted in a revert of several commits, the commit whose undoing conflicts; {@code ours} then has the newer ones undone.
+ *     Null in all other conflicts
  */
 public record Conflict(
         String path,
@@ -25,7 +27,28 @@ public record Conflict(
         @Nullable Message base,
         @Nullable Message ours,
         @Nullable Message theirs,
-        ConflictValues values) {
+        ConflictValues values,
+        @Nullable CommitId reverted) {
+
+    /**
+     * Creates a conflict that names no commit.
+     *
+     * @param path the absolute path of the node
+     * @param field the field; empty if the whole node conflicts
+     * @param base the node in the common ancestor, or null
+     * @param ours the node on the branch that is merged into, or null
+     * @param theirs the node on the side that is merged, or null
+     * @param values the value of the field on each side
+     */
+    public Conflict(
+            String path,
+            String field,
+            @Nullable Message base,
+            @Nullable Message ours,
+            @Nullable Message theirs,
+            ConflictValues values) {
+        this(path, field, base, ours, theirs, values, null);
+    }
 
     /**
      * Creates a conflict without values.
@@ -48,12 +71,13 @@ public record Conflict(
                 && field.equals(other.field)
                 && Objects.equals(base, other.base)
                 && Objects.equals(ours, other.ours)
-                && Objects.equals(theirs, other.theirs);
+                && Objects.equals(theirs, other.theirs)
+                && Objects.equals(reverted, other.reverted);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(path, field, base, ours, theirs);
+        return Objects.hash(path, field, base, ours, theirs, reverted);
     }
 
     @Override

@@ -39,8 +39,9 @@ public final class MergeConflictException extends ConfigException {
     private static String describe(List<Conflict> conflicts, boolean isOutdated) {
         String shown = conflicts.stream()
                 .limit(SHOWN_MAX)
-                .map(conflict ->
-                        conflict.field().isEmpty() ? conflict.path() : conflict.path() + " " + conflict.field())
+                .map(conflict -> conflict.path()
+                        + (conflict.field().isEmpty() ? "" : " " + conflict.field())
+                        + (conflict.reverted() == null ? "" : " in reverting " + conflict.reverted()))
                 .collect(Collectors.joining(", "));
         String rest = conflicts.size() > SHOWN_MAX ? " and " + (conflicts.size() - SHOWN_MAX) + " more" : "";
         String cause = isOutdated

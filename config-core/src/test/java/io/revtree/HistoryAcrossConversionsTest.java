@@ -192,6 +192,22 @@ class HistoryAcrossConversionsTest extends MigratedTrees {
     }
 
     @Test
+    void aRevertOfSeveralCommitsConvertsEachOnceAndRefusesTheMigration() {
+        root.setField("/devs/b", "legacy", "x");
+        root.setField("/devs/b", "legacy", "z");
+        root.setField("/devs/b", "legacy", "x");
+        root.migrate(SWAP);
+        root.setField("/devs/b", "legacy", "w");
+
+        assertThatThrownBy(() -> root.prepareRevert(List.of("main", "main~1"), conflict -> MergeChoice.LEAVE))
+                .hasMessageContaining(root.at("main~1").commit().id() + " has brought a migration");
+        var unused = root.prepareRevert(List.of("main~3", "main", "main~2"), conflict -> MergeChoice.LEAVE)
+                .submit();
+
+        assertThat(root.getField("/devs/b", "legacy").value()).isEqualTo("y");
+    }
+
+    @Test
     void theSameMigrationOnBothSidesMergesAndDifferentOnesDoNot() {
         ConfigBranch other = root.branch("other", "main");
         old.setField("/devs/c", "legacy", "x");

@@ -198,6 +198,16 @@ class TeamReviewTest {
     }
 
     @Test
+    void release05RevertsNoneOfSeveralCommits() throws Exception {
+        String old = serveEarlier("0.5");
+        String before = as("admin").run("log", "-n", "1").succeeds().out().substring(0, 12);
+
+        as("admin").run("revert", "main", "main~1", old).fails(1, "only one commit at a time");
+
+        assertThat(as("admin").run("log", "-n", "1").out()).startsWith(before);
+    }
+
+    @Test
     void release04CountsNoPartialApprovalAndLosesNothing() throws Exception {
         String old = serveEarlier("0.4");
         succeed("north", "approve", "1", expect());

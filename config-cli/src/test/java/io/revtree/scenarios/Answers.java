@@ -105,6 +105,11 @@ final class Answers {
     }
 
     private static String conflict(JsonObject conflict) {
+        return placeAndSides(conflict)
+                + (conflict.has("reverted") ? " (reverting %.12s)".formatted(text(conflict, "reverted")) : "");
+    }
+
+    private static String placeAndSides(JsonObject conflict) {
         String field = text(conflict, "field");
         if (!field.isEmpty()) {
             return Stream.of("base", "ours", "theirs")

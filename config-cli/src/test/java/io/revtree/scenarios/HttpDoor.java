@@ -140,7 +140,7 @@ record HttpDoor(URI server, String token) implements ApiDoor {
             case RESTORE -> json(send("POST", "/v1/restore" + place + revision));
             case UNDO -> json(send("POST", "/v1/undo" + place));
             case MERGE -> json(send("POST", "/v1/merge" + query(options + revision)));
-            case REVERT -> json(send("POST", "/v1/revert" + query(options + revision)));
+            case REVERT -> json(send("POST", "/v1/revert" + query(options + revision.replace("+", "&rev="))));
             case CHERRY_PICK -> json(send("POST", "/v1/cherry-pick" + query(options + revision)));
         };
         return Answers.outcome(answer, answer);

@@ -5,6 +5,7 @@ import static io.revtree.scenarios.Answers.text;
 import static io.revtree.scenarios.Door.Kind.STORE_SHELL;
 import static io.revtree.scenarios.Door.Ref.BRANCH;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.revtree.service.access.AccessPolicy;
@@ -42,6 +43,26 @@ class ProposalScenarioTest extends Scenarios {
         stage = STAGES.next(UnaryOperator.identity());
         stage.access(POLICY);
         door = stage.door(kind, "anna");
+    }
+
+    @Scenario(notAt = Door.Kind.GRPC, because = RevertScenarioTest.ONE_COMMIT)
+    void aRevertOfSeveralCommitsIsOneProposal() {
+        long id = proposeLab();
+        as("ben").approve(id, change(id));
+        String landed = door.land(id, change(id)).id();
+        commit(Write.patch(DB, "{replicas: 3}"));
+        Write revert = Write.revert(landed, "main").message("back");
+        if (door.kind() != Door.Kind.STORE_SHELL) {
+            assertThatThrownBy(() -> door.write(revert)).hasMessageContaining("propos");
+        }
+
+        Outcome unused = door.write(revert.propose());
+
+        assertThat(summaries(false)).containsExactly("2 open anna main: back");
+        as("ben").approve(2, change(2));
+        assertThat(door.land(2, change(2)).kind()).isEqualTo(Outcome.Kind.COMMITTED);
+        assertThat(lastChanges())
+                .containsExactly("~ /services/api replicas: 50 -> 1", "~ /services/db replicas: 3 -> 2");
     }
 
     @Scenario

@@ -143,7 +143,7 @@ record ShellDoor(Kind kind, CommandLineRun shell) implements Door {
             case RESTORE -> List.of("restore", write.path(), write.revision());
             case UNDO -> List.of("undo", write.path());
             case MERGE -> List.of("merge", write.revision());
-            case REVERT -> List.of("revert", write.revision());
+            case REVERT -> List.of(("revert " + write.revision()).split(" "));
             case CHERRY_PICK -> List.of("cherry-pick", write.revision());
         };
     }

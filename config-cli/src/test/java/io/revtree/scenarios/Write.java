@@ -73,8 +73,9 @@ record Write(
         return of(Verb.MERGE, "", revision, JsonNull.INSTANCE);
     }
 
-    static Write revert(String revision) {
-        return of(Verb.REVERT, "", revision, JsonNull.INSTANCE);
+    /** Returns a revert, whose revisions are separated by blanks in {@link #revision}. */
+    static Write revert(String... revisions) {
+        return of(Verb.REVERT, "", String.join(" ", revisions), JsonNull.INSTANCE);
     }
 
     static Write cherryPick(String revision) {

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.revtree.CommitOptions;
 import io.revtree.ConfigRoot;
 import io.revtree.EarlierLibrary;
+import io.revtree.MergeChoice;
 import io.revtree.Retention;
 import io.revtree.campus.Switch;
 import io.revtree.internal.bridge.Bridge;
@@ -14,10 +15,12 @@ import io.revtree.internal.workflow.reconciler.call.AgentStatement;
 import io.revtree.internal.workflow.reconciler.edit.StatementCheck;
 import io.revtree.status.Deadline;
 import io.revtree.status.Rollout;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -62,6 +65,27 @@ class EarlierInstanceTest extends Campuses {
         setVlan(root, "s0", 3);
         arrived(root);
         assertThat(oldCalls).hasValueGreaterThan(2);
+    }
+
+    @Test
+    void itRecognisesAMoveInARevertOfSeveralCommits() throws Exception {
+        ConfigRoot root = create(1);
+        root.move(path("s0"), path("a"));
+        root.setField(path("a"), "profile", "lab");
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.5"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+        Method movedTo = earlier.loadClass(Target.class.getName()).getMethod("movedTo");
+        List<String> destinations = new CopyOnWriteArrayList<>();
+        startDriver(
+                earlier, old, target -> destinations.add(String.valueOf(movedTo.invoke(target))), builder -> builder);
+        arrived(root);
+        destinations.clear();
+
+        var unused = root.prepareRevert(List.of("main~1", "main"), conflict -> MergeChoice.LEAVE)
+                .submit();
+
+        arrived(root);
+        assertThat(destinations).containsExactly(path("s0"), "null");
     }
 
     @Test
@@ -258,12 +282,22 @@ class EarlierInstanceTest extends Campuses {
 
     private Object start(EarlierLibrary earlier, Object root, AtomicInteger calls, UnaryOperator<Object> options)
             throws ClassNotFoundException {
+        return startDriver(earlier, root, target -> calls.incrementAndGet(), options);
+    }
+
+    /** A driver for the targets of an earlier release. */
+    private interface EarlierDriver {
+        Object apply(Object target) throws ReflectiveOperationException;
+    }
+
+    private Object startDriver(EarlierLibrary earlier, Object root, EarlierDriver calls, UnaryOperator<Object> options)
+            throws ClassNotFoundException {
         Object builder = earlier.callStatic(
                 "reconciler.Reconciler", "builder", root, "push", SWITCHES, earlier.loadClass(Message.class.getName()));
         Object driver = Proxy.newProxyInstance(
                 earlier,
                 new Class<?>[] {earlier.loadClass(Driver.class.getName())},
-                (proxy, method, arguments) -> calls.incrementAndGet());
+                (proxy, method, arguments) -> calls.apply(arguments[0]));
         return closing((AutoCloseable) earlier.call(options.apply(builder), "start", driver));
     }
 }

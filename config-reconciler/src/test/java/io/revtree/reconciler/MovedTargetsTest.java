@@ -1,11 +1,14 @@
 package io.revtree.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.revtree.CommitOptions;
 import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.Keyring;
+import io.revtree.MergeChoice;
+import io.revtree.RejectedChangeException;
 import io.revtree.Retention;
 import io.revtree.Schema;
 import io.revtree.campus.Campus;
@@ -27,6 +30,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -176,6 +180,61 @@ class MovedTargetsTest extends Campuses {
 
         root.revert("main");
         assertThat(settled()).containsExactly("-m>a", "a<m");
+    }
+
+    /** Commits steps, and returns the commits of those without brackets. "(^m)" is an edit of another field than that of "~m". */
+    private List<String> commitAll(String steps) {
+        List<String> named = new ArrayList<>();
+        for (String step : steps.split(" ", -1)) {
+            if (step.equals("(^m)")) {
+                root.setField(path("m"), "vlan", 4);
+                devices.remove(1);
+            } else if (step.equals("(200)")) {
+                IntStream.range(0, 200).forEach(i -> root.setField("/", "note", "n" + i));
+            } else {
+                commit(root, step);
+                named.add(root.head().commit().id().toString());
+            }
+            settled();
+        }
+        return named;
+    }
+
+    private void revert(List<String> commits) {
+        var unused = root.prepareRevert(commits, conflict -> MergeChoice.LEAVE).submit();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "m>a ~a,       -a>m m<a",
+        "~m m>a,       -a>m m<a",
+        "m>a a>b ~b,   -b>m m<b",
+        "m>a ~n (200), -a>m m<a n",
+        "m>a n>b ~b,   -a>m m<a -b>n n<b",
+        "m>a a>m ~n,   n"
+    })
+    void aRevertOfSeveralCommitsMovesBack(String steps, String calls) {
+        revert(commitAll(steps));
+
+        assertThat(settled()).containsExactlyInAnyOrder(calls.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"~m (^m) m>a", "m>a ~a (200)", "m>a +m"})
+    void aRevertOfSeveralCommitsIsRefusedIfItWouldHideAMove(String steps) {
+        List<String> commits = commitAll(steps);
+
+        assertThatThrownBy(() -> revert(commits))
+                .isInstanceOf(RejectedChangeException.class)
+                .hasMessageContaining("one by one");
+
+        List<String> calls = new ArrayList<>();
+        for (String commit : List.of(commits.get(1), commits.get(0))) {
+            root.revert(commit);
+            arrived(root);
+            calls.addAll(ended);
+        }
+        assertThat(calls).contains("-a>m", "m<a").doesNotContain("-a");
     }
 
     @Test

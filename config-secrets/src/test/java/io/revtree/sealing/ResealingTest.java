@@ -17,10 +17,12 @@ import io.revtree.ConfigBranch;
 import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
+import io.revtree.MergeChoice;
 import io.revtree.Retention;
 import io.revtree.RevisionId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +93,24 @@ class ResealingTest {
         begun.commit();
 
         assertThat(root.keys("/devices")).containsExactly("a");
+        assertThat(revealed(fleets.keyHolder(), A)).isEqualTo("right");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRevertOfSeveralCommitsNeitherUndoesItNorConflictsWithIt(boolean isMarked) {
+        ConfigRoot root = create(isMarked);
+        root.setField(A, "password", "right");
+        root.setField(A, "password", "typo");
+        root.tag("first");
+        root.setField(A, "password", "another typo");
+        root.tag("second");
+        String resealing = reseal(root);
+        root.remove(A);
+
+        var unused = root.prepareRevert(List.of("first", resealing, "main", "second"), conflict -> MergeChoice.LEAVE)
+                .submit();
+
         assertThat(revealed(fleets.keyHolder(), A)).isEqualTo("right");
     }
 

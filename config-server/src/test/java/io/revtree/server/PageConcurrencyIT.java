@@ -69,6 +69,36 @@ class PageConcurrencyIT {
         }
     }
 
+    private String colleagueCommits(String patch) {
+        colleaguePatches(DEVICE, patch);
+        return network.root.refresh().commit().id().toString();
+    }
+
+    @Test
+    void aRevertOfSeveralCommitsHasOneDecisionForEachPlace() {
+        Device before = device();
+        String first = colleagueCommits("{\"vlan\": 12}");
+        String second = colleagueCommits("{\"vlan\": 13, \"firmware_version\": \"9\"}");
+        colleagueCommits("{\"vlan\": 14}");
+        try (Browser browser = Browser.open(network.server)) {
+            browser.go(DEVICE);
+            browser.run("""
+                    const {revert} = await import('/page/editing/revert.js');
+                    const {preview} = await import('/page/editing/preview.js');
+                    const caller = await (await import('/page/client/api.js')).getCaller();
+                    const page = {caller, branch: 'main', again() {}, go() {}, preview: (change) => preview(page, change)};
+                    revert(page, [{id: '%s'}, {id: '%s'}]);""".formatted(first, second));
+
+            browser.find("dialog", "Undo 2 commits");
+            browser.find("dialog .conflict", "When undoing commit " + first.substring(0, 7));
+            assertThat(browser.all("dialog .conflict")).hasSize(1);
+            browser.find("dialog label", "Take what was before").click();
+            browser.commit();
+
+            assertThat(device()).isEqualTo(before);
+        }
+    }
+
     @Test
     void anUndoTakesBackOnlyTheChangeThatItShowed() {
         colleaguePatches(DEVICE + "?message=First", "{\"vlan\": 12}");

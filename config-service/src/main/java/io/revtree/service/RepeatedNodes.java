@@ -1,6 +1,10 @@
 package io.revtree.service;
 
+import io.revtree.CommitId;
 import io.revtree.Conflict;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +19,16 @@ public final class RepeatedNodes {
     private static final int FOR_FIELDS_MAX = 1000;
 
     private @Nullable String path;
-    private int count;
 
-    /** Returns whether the next conflict of an answer has its nodes. Otherwise they are those of the conflict before it. */
+    /** The conflicts of the node so far. In a revert of several commits, each commit has its own versions of the node. */
+    private final Map<Optional<CommitId>, Integer> counts = new HashMap<>();
+
+    /** Returns whether the next conflict of an answer has its nodes. Otherwise they are those of the last conflict with the same reverted commit. */
     public boolean areShown(Conflict conflict) {
-        count = conflict.path().equals(path) ? count + 1 : 1;
+        if (!conflict.path().equals(path)) {
+            counts.clear();
+        }
+        int count = counts.merge(Optional.ofNullable(conflict.reverted()), 1, Integer::sum);
         path = conflict.path();
         return count <= (conflict.field().contains("[") ? FOR_ELEMENTS_MAX : FOR_FIELDS_MAX);
     }

@@ -83,6 +83,15 @@ class RelianceTest {
     }
 
     @Test
+    void aRevertReliesForTheValuesOfEachOfItsCommits() {
+        lab.setField(OLT, "vlan", 7);
+        lab.setField(OLT, "vlan", 8);
+        network.root.setField(OLT, "firmware_version", "2");
+
+        assertRelies(network.write(new Write.Revert(List.of("main", "lab"))));
+    }
+
+    @Test
     void aFolderReliesOnTheValuesOfItsFilesButNotOnDrift() {
         assertThat(apply(old).reliesOn()).isEmpty();
         assertRelies(apply(network.root.getDeep(OLT)));

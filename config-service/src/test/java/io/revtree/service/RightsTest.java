@@ -209,6 +209,21 @@ class RightsTest {
     }
 
     @Test
+    void aRevertOfSeveralCommitsNeedsTheRightsForAllAndShowsNoHiddenConflict() {
+        setVlans(root, 7, OTHER);
+        setVlans(root, 8, OWN);
+        assertThatThrownBy(() -> team.head(null).write(new Write.Revert(List.of("main", "main~1")), COMMIT))
+                .matches(RequestException::isForbidden);
+
+        setVlans(root, 9, OTHER);
+        assertRefused(
+                Reason.HIDDEN_CONFLICT,
+                "may not read",
+                () -> team.head(null).write(new Write.Revert(List.of("main~1", "main~2")), DRY_RUN));
+        assertThat(network.device("olt-1").getVlan()).isEqualTo(8);
+    }
+
+    @Test
     void aCherryPickAndAnUndoCopyNoHiddenMessage() {
         setVlans(root.branch("side", "main").with(CommitOptions.standard().message("secret plan")), 7, OWN, OTHER);
         setVlans(root, 7, OTHER);

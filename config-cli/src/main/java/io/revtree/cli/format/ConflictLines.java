@@ -1,6 +1,7 @@
 package io.revtree.cli.format;
 
 import com.google.protobuf.Message;
+import io.revtree.CommitId;
 import io.revtree.Conflict;
 import io.revtree.ConflictValue;
 import io.revtree.FieldPath;
@@ -66,7 +67,9 @@ public final class ConflictLines {
         Map<String, String> lines = new LinkedHashMap<>();
         for (Conflict conflict : conflicts) {
             String place = place(conflict);
-            String sides = ": " + sides(conflict, json);
+            CommitId reverted = conflict.reverted();
+            String sides = ": " + sides(conflict, json)
+                    + (reverted == null ? "" : " (reverting " + CommitLines.shortId(reverted) + ")");
             lines.computeIfAbsent(place + sides, unused -> {
                 SourceLocation location = locator.apply(conflict);
                 return color.apply("! " + (location == null ? "" : Text.plain(location + ": ")) + place) + sides;

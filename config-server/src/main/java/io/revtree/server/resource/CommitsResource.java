@@ -5,6 +5,7 @@ import io.revtree.folder.ApplyOptions;
 import io.revtree.folder.Folder;
 import io.revtree.internal.proto.json.JsonPart;
 import io.revtree.server.http.HttpCall;
+import io.revtree.server.http.HttpFault;
 import io.revtree.server.http.JsonBody;
 import io.revtree.server.http.Preconditions;
 import io.revtree.server.http.Reply;
@@ -14,6 +15,7 @@ import io.revtree.service.json.FolderJson;
 import io.revtree.service.operation.FolderAnswer;
 import io.revtree.service.request.Write;
 import io.revtree.service.value.NodeValues;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -38,7 +40,12 @@ public final class CommitsResource {
     }
 
     public static Reply revert(HttpCall call) {
-        return merging(call).reply(new Write.Revert(revision(call)));
+        WriteCall write = merging(call);
+        List<String> revisions = call.parameters().all("rev");
+        if (revisions.isEmpty() || revisions.contains("")) {
+            throw HttpFault.badRequest("the parameter rev is missing");
+        }
+        return write.reply(new Write.Revert(revisions));
     }
 
     public static Reply cherryPick(HttpCall call) {

@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import io.revtree.ChangeId;
 import io.revtree.ChangeKind;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
@@ -26,10 +27,12 @@ import io.revtree.service.json.OriginJson;
 import io.revtree.service.json.TreeJson;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -199,26 +202,30 @@ record Answers(ReceivedSchemas schemas) {
 
     List<Conflict> conflicts(JsonObject answer) {
         List<Conflict> conflicts = new ArrayList<>();
+        Map<Optional<CommitId>, Conflict> lastByCommit = new HashMap<>();
         for (JsonObject conflict : list(answer, "conflicts", each -> each)) {
             String path = text(conflict, "path");
             String field = Objects.requireNonNullElse(textOrNull(conflict, "field"), "");
             ConflictValues values = field.isEmpty() || !conflict.has("values")
                     ? ConflictValues.NONE
                     : conflictValues(member(conflict, "values").getAsJsonObject());
+            String id = textOrNull(conflict, "reverted");
+            CommitId reverted = id == null ? null : CommitId.parse(id);
             // The server does not repeat a node for all of its conflicts.
-            Conflict last = field.isEmpty() || conflict.has("ours") || conflicts.isEmpty()
-                    ? null
-                    : conflicts.get(conflicts.size() - 1);
+            Conflict last =
+                    field.isEmpty() || conflict.has("ours") ? null : lastByCommit.get(Optional.ofNullable(reverted));
             conflicts.add(
                     last != null
-                            ? new Conflict(path, field, last.base(), last.ours(), last.theirs(), values)
+                            ? new Conflict(path, field, last.base(), last.ours(), last.theirs(), values, reverted)
                             : new Conflict(
                                     path,
                                     field,
                                     nodeOrNull(conflict, "base"),
                                     nodeOrNull(conflict, "ours"),
                                     nodeOrNull(conflict, "theirs"),
-                                    values));
+                                    values,
+                                    reverted));
+            lastByCommit.put(Optional.ofNullable(reverted), conflicts.get(conflicts.size() - 1));
         }
         return conflicts;
     }

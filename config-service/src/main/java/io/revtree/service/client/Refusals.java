@@ -83,6 +83,10 @@ record Refusals(String server, Answers answers) {
         if (status == 414) {
             return RequestException.unfit("the URL of the request is too long for the server; " + SHORTER);
         }
+        if (request.route().equals("/v1/revert") && detail.equals("the parameter rev is given twice")) {
+            return RequestException.unfit(server + " reverts only one commit at a time, and has committed nothing;"
+                    + " upgrade the server, or revert the commits one by one, the newest first");
+        }
         FaultReason reason = named(FaultReason.values(), Answers.textOrNull(problem, "reason"));
         if (reason != null) {
             return exception(request, reason, problem);

@@ -110,7 +110,8 @@ public record WriteResults(ReadFilter filter, ConfigSnapshot state) {
     private static Conflict withoutOwner(Conflict conflict) {
         Message side = conflict.ours() == null ? conflict.theirs() : conflict.ours();
         Message empty = side == null ? null : side.getDefaultInstanceForType();
-        return new Conflict(conflict.path(), conflict.field(), empty, empty, empty, conflict.values());
+        return new Conflict(
+                conflict.path(), conflict.field(), empty, empty, empty, conflict.values(), conflict.reverted());
     }
 
     /** Returns whether the caller may see and decide a conflict. */

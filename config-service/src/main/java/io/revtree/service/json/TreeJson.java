@@ -4,6 +4,7 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.revtree.Commit;
+import io.revtree.CommitId;
 import io.revtree.ConfigChange;
 import io.revtree.Conflict;
 import io.revtree.ConflictValue;
@@ -166,6 +167,10 @@ public final class TreeJson {
             if (!conflict.field().isEmpty()) {
                 out.name("field").value(conflict.field());
                 oneof(out, conflict);
+            }
+            CommitId reverted = conflict.reverted();
+            if (reverted != null) {
+                out.name("reverted").value(reverted.toString());
             }
             if (repeated.areShown(conflict)) {
                 member(out, "base", conflict.base());

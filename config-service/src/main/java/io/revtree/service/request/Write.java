@@ -106,11 +106,17 @@ public sealed interface Write {
     record Merge(String revision) implements Write {}
 
     /**
-     * The opposite of the changes of one commit.
+     * The opposite of the changes of one or several commits.
      *
-     * @param revision the commit
+     * @param revisions the commits, in any order
      */
-    record Revert(String revision) implements Write {}
+    record Revert(List<String> revisions) implements Write {
+
+        /** Creates the revert of one commit. */
+        public Revert(String revision) {
+            this(List.of(revision));
+        }
+    }
 
     /**
      * The changes of one commit, made again.

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +60,7 @@ final class Deciding {
      * @param merge prepares the merge with some way to decide
      */
     <C extends PreparedCommit> C merging(Function<Function<Conflict, MergeChoice>, C> merge) {
-        Function<Conflict, MergeChoice> decide = decide(
-                branch.head(), () -> merge.apply(conflict -> MergeChoice.LEAVE).preview());
+        Function<Conflict, MergeChoice> decide = decide(merge);
         String onto = choices.onto();
         if (onto == null) {
             return merge.apply(decide);
@@ -68,6 +68,36 @@ final class Deciding {
         ConfigSnapshot seen = root.at(onto);
         return merge.apply(
                 conflict -> isAsSeen(conflict, seen, branch.head()) ? decide.apply(conflict) : MergeChoice.LEAVE);
+    }
+
+    /**
+     * Returns a revert of several commits with the choices. Our side of its conflicts has the newer commits undone, and so cannot be compared
+     * with {@code onto}. A preview finds the conflicts at unchanged places, and the choices hold only for conflicts that equal these.
+     */
+    PreparedCommit mergingInSteps(Function<Function<Conflict, MergeChoice>, PreparedCommit> revert) {
+        Function<Conflict, MergeChoice> decide = decide(revert);
+        String onto = choices.onto();
+        if (onto == null || (choices.take().isEmpty() && decisions.isEmpty())) {
+            return revert.apply(decide);
+        }
+        ConfigSnapshot seen = root.at(onto);
+        Predicate<Conflict> isUnchanged = conflict -> {
+            ConfigSnapshot head = branch.head();
+            return isSame(node(seen, conflict.path()), node(head, conflict.path()))
+                    && hasSameChildren(conflict, seen, head);
+        };
+        Map<Conflict, MergeChoice> decided = new HashMap<>();
+        ConfigPreview unused = revert.apply(conflict ->
+                        isUnchanged.test(conflict) ? decided.computeIfAbsent(conflict, decide) : MergeChoice.LEAVE)
+                .preview();
+        return revert.apply(conflict ->
+                isUnchanged.test(conflict) ? decided.getOrDefault(conflict, MergeChoice.LEAVE) : MergeChoice.LEAVE);
+    }
+
+    private Function<Conflict, MergeChoice> decide(
+            Function<Function<Conflict, MergeChoice>, ? extends PreparedCommit> merge) {
+        return decide(
+                branch.head(), () -> merge.apply(conflict -> MergeChoice.LEAVE).preview());
     }
 
     private Function<Conflict, MergeChoice> decide(ConfigSnapshot head, Supplier<ConfigPreview> undecided) {
@@ -87,10 +117,15 @@ final class Deciding {
     }
 
     private static boolean isAsSeen(Conflict conflict, ConfigSnapshot seen, ConfigSnapshot head) {
+        return isSame(conflict.ours(), node(seen, conflict.path())) && hasSameChildren(conflict, seen, head);
+    }
+
+    private static @Nullable Message node(ConfigSnapshot state, String path) {
+        return state.exists(path) ? state.get(path) : null;
+    }
+
+    private static boolean hasSameChildren(Conflict conflict, ConfigSnapshot seen, ConfigSnapshot head) {
         String path = conflict.path();
-        if (!isSame(conflict.ours(), seen.exists(path) ? seen.get(path) : null)) {
-            return false;
-        }
         // A conflict has only the own fields of its node, but can be about a whole subtree or a list of children.
         String children = conflict.field().isEmpty()
                 ? path

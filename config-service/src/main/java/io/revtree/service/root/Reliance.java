@@ -68,21 +68,21 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
             return of(outcome, waiting -> value -> upwards(value.path).anyMatch(spelled(restore.path())::equals));
         }
         if (write instanceof Write.Revert revert) {
-            return ofCommit(outcome, revert.revision());
+            return ofCommits(outcome, revert.revisions());
         }
         if (write instanceof Write.CherryPick pick) {
-            return ofCommit(outcome, pick.revision());
+            return ofCommits(outcome, List.of(pick.revision()));
         }
         if (write instanceof Write.Merge merge) {
             return ofChange(
                     outcome,
-                    () -> root.diff(
+                    () -> List.of(root.diff(
                             root.mergeBase(
                                             merge.revision(),
                                             before.commit().id().toString())
                                     .id()
                                     .toString(),
-                            merge.revision()));
+                            merge.revision())));
         }
         return ofLayers(outcome); // an undo takes back the newest change, so none of its values is in place
     }
@@ -142,22 +142,24 @@ record Reliance(ConfigRoot root, JsonCodec codec, ReadFilter filter, ConfigBranc
         }
     }
 
-    private Outcome ofCommit(Outcome outcome, String revision) {
+    private Outcome ofCommits(Outcome outcome, List<String> revisions) {
+        return ofChange(outcome, () -> revisions.stream().map(this::changeOf).toList());
+    }
+
+    private ConfigDiff changeOf(String revision) {
         // The write may have moved the branch from which the revision counts.
         String fixed = revision.replaceFirst(
                 "^" + Pattern.quote(branch.name()) + "(?=~|$)",
                 before.commit().id().toString());
-        return ofChange(outcome, () -> {
-            String id = root.at(fixed).commit().id().toString();
-            return root.diff(id + "~1", id);
-        });
+        String id = root.at(fixed).commit().id().toString();
+        return root.diff(id + "~1", id);
     }
 
-    /** Returns the outcome of a write that repeats a change. */
-    private Outcome ofChange(Outcome outcome, Supplier<ConfigDiff> change) {
+    /** Returns the outcome of a write that repeats changes. */
+    private Outcome ofChange(Outcome outcome, Supplier<List<ConfigDiff>> changes) {
         return of(outcome, waiting -> {
-            ConfigDiff diff = change.get();
-            return value -> isIn(diff, value);
+            List<ConfigDiff> diffs = changes.get();
+            return value -> diffs.stream().anyMatch(diff -> isIn(diff, value));
         });
     }
 

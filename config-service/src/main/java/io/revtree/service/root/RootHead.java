@@ -15,6 +15,7 @@ import io.revtree.ConfigRoot;
 import io.revtree.ConfigTransaction;
 import io.revtree.Conflict;
 import io.revtree.FieldPath;
+import io.revtree.MergeChoice;
 import io.revtree.MergeConflictException;
 import io.revtree.PreparedCommit;
 import io.revtree.folder.ApplyOptions;
@@ -267,7 +268,11 @@ final class RootHead extends SnapshotState implements TreeHead {
             return end(choices.merging(decide -> target.prepareMerge(merge.revision(), decide)), options);
         }
         if (write instanceof Write.Revert revert) {
-            return end(choices.merging(decide -> target.prepareRevert(revert.revision(), decide)), options);
+            Function<Function<Conflict, MergeChoice>, PreparedCommit> prepare =
+                    decide -> target.prepareRevert(revert.revisions(), decide);
+            return end(
+                    revert.revisions().size() == 1 ? choices.merging(prepare) : choices.mergingInSteps(prepare),
+                    options);
         }
         if (write instanceof Write.CherryPick pick) {
             Function<ConfigBranch, PreparedCommit> prepare =

@@ -4,10 +4,12 @@ import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.RevisionNotFoundException;
 import io.revtree.SchemaMismatchException;
+import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.ForwardMerge.Side;
 import io.revtree.internal.tree.path.HiddenChildren;
 import io.revtree.internal.tree.path.Tree;
+import io.revtree.store.BlobId;
 import java.util.List;
 import java.util.function.Function;
 
@@ -18,10 +20,14 @@ import java.util.function.Function;
  */
 public final class CommitPatch {
 
+    private final Repository repository;
+    private final CommitObject commit;
     private final Side before;
     private final Side after;
 
-    private CommitPatch(Side before, Side after) {
+    private CommitPatch(Repository repository, CommitObject commit, Side before, Side after) {
+        this.repository = repository;
+        this.commit = commit;
         this.before = before;
         this.after = after;
     }
@@ -44,22 +50,42 @@ public final class CommitPatch {
                     + " again. Another migration leads back, and a removed field can return with a new number");
         }
         return new CommitPatch(
-                new Side(repository.tree(parent), parent.schema()), new Side(repository.tree(commit), commit.schema()));
+                repository,
+                commit,
+                new Side(repository.tree(parent), parent.schema()),
+                new Side(repository.tree(commit), commit.schema()));
     }
 
     /** Returns the patch that reverts this one. */
     public CommitPatch reversed() {
-        return new CommitPatch(after, before);
+        return new CommitPatch(repository, commit, after, before);
+    }
+
+    public CommitObject commit() {
+        return commit;
     }
 
     /**
      * Applies the change to a tree.
      *
-     * @param merge has the schema of that tree
+     * @param schema the schema that the commit of that tree links
+     * @param stored the newest commit of the branch that is in the store
+     * @param keys the keys that may compare secrets
      * @param decide called for each place where the tree has another value than the commit found there
      * @throws io.revtree.MergeConflictException if conflicts are left
      */
-    public Tree applyTo(Tree head, ForwardMerge merge, Function<Conflict, MergeChoice> decide) {
+    public Tree applyTo(
+            Tree head, BlobId schema, CommitObject stored, CommitKeys keys, Function<Conflict, MergeChoice> decide) {
+        return repository.reading(commit, () -> {
+            repository.conversions().checkSource(commit, stored);
+            return merged(
+                    head,
+                    new ForwardMerge(repository, schema, repository.merger(schema, keys, stored, commit)),
+                    decide);
+        });
+    }
+
+    private Tree merged(Tree head, ForwardMerge merge, Function<Conflict, MergeChoice> decide) {
         Tree merged = merge.of(
                         List.of(typedLike(head, before, merge)),
                         new Side(head, merge.schema()),

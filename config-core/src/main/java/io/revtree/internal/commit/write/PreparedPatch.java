@@ -5,26 +5,43 @@ import io.revtree.ConfigPreview;
 import io.revtree.Conflict;
 import io.revtree.MergeChoice;
 import io.revtree.PreparedCommit;
+import io.revtree.internal.check.secrets.CommitKeys;
 import io.revtree.internal.commit.branch.BranchUpdate;
 import io.revtree.internal.commit.branch.CommitAttempt;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.repository.CommitPatch;
-import io.revtree.internal.commit.repository.ForwardMerge;
+import io.revtree.internal.commit.repository.CommitReversal;
+import io.revtree.internal.commit.repository.Repository;
+import io.revtree.internal.tree.path.Tree;
+import io.revtree.store.BlobId;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** The revert or the cherry-pick of one commit on a branch. Thread-safe if the function that decides conflicts is. */
+/** The revert of some commits, or the cherry-pick of one, on a branch. Thread-safe if the function that decides conflicts is. */
 public final class PreparedPatch implements PreparedCommit {
 
+    private static final int SHORT_ID_DIGITS = 12;
+
+    /** The shape of {@link CommitPatch#applyTo}. */
+    private interface TreePatch {
+        Tree applyTo(
+                Tree head, BlobId schema, CommitObject stored, CommitKeys keys, Function<Conflict, MergeChoice> decide);
+    }
+
     private final BranchWriter writer;
+
+    /** The oldest commit that is read, which a prune drops first. */
     private final CommitObject source;
-    private final CommitPatch patch;
+
+    private final TreePatch patch;
     private final String message;
     private final ConflictDecider decider;
 
     private PreparedPatch(
             BranchWriter writer,
             CommitObject source,
-            CommitPatch patch,
+            TreePatch patch,
             String message,
             Function<Conflict, MergeChoice> decide) {
         this.writer = writer;
@@ -34,11 +51,21 @@ public final class PreparedPatch implements PreparedCommit {
         this.decider = new ConflictDecider(writer, decide);
     }
 
-    /** Prepares to undo the change of a commit. */
-    public static PreparedPatch revert(BranchWriter writer, String revision, Function<Conflict, MergeChoice> decide) {
-        CommitObject source = writer.repository().find(revision);
-        CommitPatch patch = CommitPatch.of(writer.repository(), source).reversed();
-        return new PreparedPatch(writer.takingBack(), source, patch, "revert " + revision, decide);
+    /** Prepares to undo the changes of commits. */
+    public static PreparedPatch revert(
+            BranchWriter writer, List<String> revisions, Function<Conflict, MergeChoice> decide) {
+        CommitReversal.checkCount(revisions.size());
+        Repository repository = writer.repository();
+        CommitReversal reversal = CommitReversal.of(
+                repository, revisions.stream().map(repository::find).toList());
+        List<CommitObject> commits = reversal.commits();
+        String named = commits.size() == 1
+                ? revisions.get(0)
+                : commits.stream()
+                        .map(commit -> commit.id().toString().substring(0, SHORT_ID_DIGITS))
+                        .collect(Collectors.joining(" "));
+        return new PreparedPatch(
+                writer.takingBack(), commits.get(commits.size() - 1), reversal::applyTo, "revert " + named, decide);
     }
 
     /** Prepares to apply the change of a commit, with its message. */
@@ -46,7 +73,7 @@ public final class PreparedPatch implements PreparedCommit {
             BranchWriter writer, String revision, Function<Conflict, MergeChoice> decide) {
         CommitObject source = writer.repository().find(revision);
         CommitPatch patch = CommitPatch.of(writer.repository(), source);
-        return new PreparedPatch(writer, source, patch, source.commit().message(), decide);
+        return new PreparedPatch(writer, source, patch::applyTo, source.commit().message(), decide);
     }
 
     @Override
@@ -65,22 +92,7 @@ public final class PreparedPatch implements PreparedCommit {
     }
 
     private CommitAttempt attempt(Function<Conflict, MergeChoice> decide) {
-        return head -> {
-            writer.repository()
-                    .conversions()
-                    .checkSource(source, writer.branch().head().commit());
-            return new BranchUpdate.Change(patch.applyTo(
-                    head.tree(),
-                    new ForwardMerge(
-                            writer.repository(),
-                            head.commit().schema(),
-                            writer.repository()
-                                    .merger(
-                                            head.commit().schema(),
-                                            writer.keys(),
-                                            writer.branch().head().commit(),
-                                            source)),
-                    decide));
-        };
+        return head -> new BranchUpdate.Change(patch.applyTo(
+                head.tree(), head.commit().schema(), writer.branch().head().commit(), writer.keys(), decide));
     }
 }

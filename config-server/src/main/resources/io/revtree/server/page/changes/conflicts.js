@@ -4,6 +4,7 @@ import {hasLines, isNested, nameOf} from '../data/outline.js';
 import {Pair} from '../data/pairs.js';
 import {shortLabel, stepsOf, valueAt} from '../data/pointers.js';
 import {idOf, isAboutChildren, valueOn} from '../client/conflict-sides.js';
+import * as places from '../client/places.js';
 import {secretNote} from '../widgets/secrets.js';
 import {firstLine, inexactOrigin, shown, time} from '../widgets/values.js';
 import {yaml} from '../widgets/yaml-lines.js';
@@ -49,6 +50,7 @@ export function choices({conflicts, lists, stories}, names, chosen, choose) {
     html`<li class="conflict ${isRun(conflict) ? 'run' : ''}">
       <div role="radiogroup" aria-label="${conflict.path} ${conflict.field}">
         <div class="place"><bdi>${conflict.path}</bdi> ${fieldName(conflict)}</div>
+        ${conflict.reverted ? html`<p class="base">When undoing commit ${places.revision(conflict.reverted)}</p>` : nothing}
         ${base(conflict)}
         <div class="options">${SIDES.map((side) => option(conflict, side))}</div>
       </div>

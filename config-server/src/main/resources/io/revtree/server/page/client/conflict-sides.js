@@ -30,12 +30,19 @@ const CHANGES = 20;
 export const idOf = ({path, field = ''}) => JSON.stringify([path, field]);
 
 /**
- * Returns conflicts that each have their nodes. An answer repeats a node for only the first of its conflicts.
+ * Returns conflicts that each have their nodes. An answer repeats a node for only the first of its conflicts. In a revert of several
+ * commits, a place can conflict for each of them. It gets one decision, and shows the oldest commit, whose value would remain.
  * @param {Conflict[]} conflicts
  */
 export function withNodes(conflicts) {
-  const firsts = new Map(conflicts.toReversed().map(({path, base, ours, theirs}) => [path, {base, ours, theirs}]));
-  return conflicts.map((conflict) => ({...firsts.get(conflict.path), ...conflict}));
+  /** @param {Conflict} conflict */
+  const nodeOf = ({path, reverted = ''}) => reverted + path;
+  const firsts = new Map(conflicts.toReversed().map((one) => [nodeOf(one), one]));
+  const places = new Map(conflicts.map((one) => [idOf(one), one]));
+  return [...places.values()].map((conflict) => {
+    const {base, ours, theirs} = firsts.get(nodeOf(conflict)) ?? conflict;
+    return {base, ours, theirs, ...conflict};
+  });
 }
 
 /**
@@ -195,12 +202,12 @@ export async function storiesOf(conflicts, request, head) {
   const sides = /** @type {[Side, History][]} */ (Object.entries(historiesOf(request, head)));
   const reads = sides.flatMap(([side, history]) =>
     paths.flatMap((path) => {
-      const node = new NodeHistory(path, history);
-      return conflicts
-        .filter((conflict) => conflict.path === path)
-        .map(async (conflict) =>
-          Object.assign(stories.get(idOf(conflict)) ?? {}, {[side]: await storyOf(conflict, side, node)}),
-        );
+      const ofNode = conflicts.filter((conflict) => conflict.path === path);
+      const {reverted} = ofNode[0];
+      const node = new NodeHistory(path, reverted ? {...history, since: {from: reverted}} : history);
+      return ofNode.map(async (conflict) =>
+        Object.assign(stories.get(idOf(conflict)) ?? {}, {[side]: await storyOf(conflict, side, node)}),
+      );
     }),
   );
   await Promise.all(reads);

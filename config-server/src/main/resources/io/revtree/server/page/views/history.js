@@ -1,6 +1,6 @@
 // Commits: one, and the list of all that changed a place.
 import {html, nothing} from '../lit/lit-html.js';
-import {asProblem, get, withQuery} from '../client/api.js';
+import {asProblem, get} from '../client/api.js';
 import * as places from '../client/places.js';
 import {mayWriteAll} from '../client/rights.js';
 import {copy, entered, problemLine, submitted} from '../widgets/dom.js';
@@ -10,6 +10,7 @@ import {summary} from '../changes/steps.js';
 import {commitMarks, followArrivals} from '../workflows/marks.js';
 import {commitStatus} from '../workflows/reconcilers.js';
 import {putBackOf} from '../editing/put-back.js';
+import {revert} from '../editing/revert.js';
 
 /** How many changes of each commit are read for its summary. */
 const CHANGES = 20;
@@ -53,14 +54,6 @@ export async function commitView(page, url) {
     commit.changes && mayWriteAll(page, commit.changes),
     putBackOf(page, commit),
   ]);
-  const undo = () =>
-    page.preview({
-      title: 'Undo this commit',
-      action: 'Undo',
-      message: title ? `Revert "${title}"` : `Revert ${places.revision(commit.id)}`,
-      sides: ['what is there', 'what was before'],
-      request: () => ({url: withQuery('/v1/revert', {rev: commit.id})}),
-    });
   return {
     title: title || 'Commit',
     content: html`<p class="crumbs">
@@ -69,7 +62,7 @@ export async function commitView(page, url) {
       <div class="head">
         <h1 tabindex="-1"><bdi>${title || untitled}</bdi></h1>
         <div class="actions">
-          ${mayUndo ? html`<button @click=${page.action(undo)}>Undo it</button>` : nothing}
+          ${mayUndo ? html`<button @click=${page.action(() => revert(page, [commit]))}>Undo it</button>` : nothing}
           <a class="button" href=${places.href('/', commit.id)}>The tree then</a>
         </div>
       </div>
