@@ -18,10 +18,12 @@ import io.revtree.internal.tree.path.Tree;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
+import io.revtree.status.Reconcilers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -179,6 +181,11 @@ final class CoreBridge implements Bridge {
     @Override
     public List<FailureGroup> failures(ConfigRoot root, Region readable) {
         return root.parts().ledgers().within(readable.set()).failures();
+    }
+
+    @Override
+    public Reconcilers reconcilers(ConfigRoot root, Region readable, BiPredicate<String, CommitId> isProtected) {
+        return root.parts().ledgers().within(readable.set()).protecting(isProtected);
     }
 
     @Override

@@ -77,6 +77,7 @@ class PackageOrderTest {
             "io.revtree.internal.workflow.reconciler.device",
             "io.revtree.internal.workflow.reconciler.report",
             "io.revtree.internal.workflow.reconciler.rollout",
+            "io.revtree.internal.workflow.reconciler.remedy",
             "io.revtree.internal.workflow.reconciler.edit",
             "io.revtree.internal.workflow.reconciler.ledger",
             "io.revtree.internal.workflow.apply",

@@ -374,10 +374,10 @@ class ReconcileTest extends ReconciledLab {
             assertThat(cli.run("status", "--pending").out())
                     .contains(
                             "1 due, 1 of them held",
-                            "wave 1 of 2: 1 of 1 failed; halted at /switches/a",
+                            "wave 1 of 3: 1 of 1 failed; halted at /switches/a",
                             "| exit code 1: /switches/a does not answer",
                             "roll-out 2 of /profiles/guest",
-                            "the halt holds every change of /profiles: 1 further target",
+                            "held: 1 further target, and every later change of /profiles",
                             "/switches/b: due, waits for the end of a halt");
             assertThat(calls()).hasSize(3);
             assertThat(cli.run("status", "--wait", "main").err()).contains("is halted at 2 targets");

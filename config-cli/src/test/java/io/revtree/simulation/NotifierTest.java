@@ -93,6 +93,7 @@ class NotifierTest {
                         .collectGarbage(false))
                 .start(target -> {
                     if (target.wanted() != null && target.wanted().getVlan() == 666) {
+                        pass(target.wanted().getFirmwareVersion().equals("slow") ? 3 : 0);
                         throw new PermanentFailure("hunter2");
                     }
                 });
@@ -361,8 +362,52 @@ class NotifierTest {
             root.confirmations().rollback(null);
             pass(3);
             assertThat(ops.lines("title"))
-                    .containsExactly("roll-out 1, wave 1: the check failed", "roll-out 1, wave 1: stopped by bob");
+                    .containsExactly(
+                            "roll-out 1 of firmware_version: the check failed",
+                            "roll-out 1 of firmware_version: stopped by bob");
             assertThat(ops.events.toString()).doesNotContain("hunter2");
+        });
+    }
+
+    @Test
+    void aHaltOfSeveralRolloutsNamesAllWithTheirCommitsAndItsFirstRemedy() throws InterruptedException {
+        run(() -> {
+            push(push -> push.waves("100%"));
+            serve(HALT);
+            root.reconcilers().pause("push", "bob");
+            commit("good");
+            waiting()
+                    .transactVoid(
+                            edits -> List.of("d0", "d1").forEach(id -> edits.setField("/devices/" + id, "vlan", 666)));
+            String bad = root.head().commit().id().toString();
+            root.reconcilers().resume("push");
+            pass(3);
+
+            assertThat(ops.lines("title", "suspect_count", "remedy"))
+                    .last()
+                    .asString()
+                    .matches("roll-outs 2, 3 of firmware_version, vlan: .* 2 revtree rollback " + bad.substring(0, 12));
+            assertThat(ops.events.toString())
+                    .contains("\"rollouts\":[2,3]", "\"commit\":\"" + bad, "\"title\":\"good\"");
+        });
+    }
+
+    @Test
+    void aHaltThatGainsARolloutIsSentAgain() throws InterruptedException {
+        run(() -> {
+            push(push -> push.waves("100%"));
+            serve(HALT);
+            root.reconcilers().pause("push", "bob");
+            root.transactVoid(
+                    edits -> List.of("d0", "d1").forEach(id -> edits.setField("/devices/" + id, "vlan", 666)));
+            root.setField("/devices/d1", "firmware_version", "slow");
+            root.reconcilers().resume("push");
+            pass(10);
+
+            assertThat(ops.lines("title"))
+                    .containsExactly(
+                            "roll-out 2 of vlan: 1 target failed",
+                            "roll-outs 2, 3 of firmware_version, vlan: 2 targets failed");
         });
     }
 

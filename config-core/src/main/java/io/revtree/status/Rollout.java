@@ -2,6 +2,7 @@ package io.revtree.status;
 
 import io.revtree.CommitId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param number its number among the roll-outs of its reconciler
  * @param commit the head of the branch when it began, which may be pruned
  * @param began the time at which it began
- * @param wave the number of the present wave, from 1
+ * @param wave the number of the present wave among {@code waves}, from 1
  * @param phase the state of the present wave
  * @param until when the wave times out, the window opens or the soak ends, by the phase; null if no time is known
  * @param reason why it is halted; null if it is not
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param carries the names of its changes, for people: fields, nodes that are read, or a word such as {@code (removal)}
  * @param heldPlaces the fields and containers in which its halt holds all changes, for people
  * @param held the number of sound targets that its halt holds, or of its own targets that another halt holds
+ * @param steps its waves as people see them, by their positions in the policy's sizes. One position can take several waves
  */
 public record Rollout(
         long number,
@@ -37,7 +39,91 @@ public record Rollout(
         long last,
         List<String> carries,
         List<String> heldPlaces,
-        long held) {
+        long held,
+        List<Step> steps) {
+
+    /**
+     * Creates a roll-out. Without steps, as from a server of release 0.5, each wave is a step.
+     *
+     * @param number see {@link #number()}
+     * @param commit see {@link #commit()}
+     * @param began see {@link #began()}
+     * @param wave see {@link #wave()}
+     * @param phase see {@link #phase()}
+     * @param until see {@link #until()}
+     * @param reason see {@link #reason()}
+     * @param error see {@link #error()}
+     * @param causes see {@link #causes()}
+     * @param waves see {@link #waves()}
+     * @param last see {@link #last()}
+     * @param carries see {@link #carries()}
+     * @param heldPlaces see {@link #heldPlaces()}
+     * @param held see {@link #held()}
+     * @param steps see {@link #steps()}
+     */
+    public Rollout {
+        steps = steps.isEmpty() ? stepsOf(waves, wave) : steps;
+    }
+
+    private static List<Step> stepsOf(List<Wave> waves, int present) {
+        List<Step> steps = new ArrayList<>();
+        for (Wave wave : waves) {
+            int number = steps.size() + 1;
+            steps.add(new Step(number, wave.targets, wave.applied, wave.failed, wave.value, number == present));
+        }
+        return List.copyOf(steps);
+    }
+
+    /**
+     * Creates a roll-out in which each wave is a step.
+     *
+     * @param number see {@link #number()}
+     * @param commit see {@link #commit()}
+     * @param began see {@link #began()}
+     * @param wave see {@link #wave()}
+     * @param phase see {@link #phase()}
+     * @param until see {@link #until()}
+     * @param reason see {@link #reason()}
+     * @param error see {@link #error()}
+     * @param causes see {@link #causes()}
+     * @param waves see {@link #waves()}
+     * @param last see {@link #last()}
+     * @param carries see {@link #carries()}
+     * @param heldPlaces see {@link #heldPlaces()}
+     * @param held see {@link #held()}
+     */
+    public Rollout(
+            long number,
+            CommitId commit,
+            Instant began,
+            int wave,
+            Phase phase,
+            @Nullable Instant until,
+            @Nullable String reason,
+            @Nullable String error,
+            List<String> causes,
+            List<Wave> waves,
+            long last,
+            List<String> carries,
+            List<String> heldPlaces,
+            long held) {
+        this(
+                number,
+                commit,
+                began,
+                wave,
+                phase,
+                until,
+                reason,
+                error,
+                causes,
+                waves,
+                last,
+                carries,
+                heldPlaces,
+                held,
+                List.of());
+    }
 
     /**
      * Creates a roll-out without the names of its changes.
@@ -96,4 +182,22 @@ public record Rollout(
             long applied,
             long failed,
             @Nullable String value) {}
+
+    /**
+     * The sums of the neighbouring waves that have one position in the policy's sizes, and one value of the field that orders the waves.
+     *
+     * @param wave that position, from 1. A position is left out if its size adds no target
+     * @param targets the number of their targets
+     * @param applied the number of those that have applied their state, and have not failed the check
+     * @param failed the number of those that have failed in the last of these waves that has begun
+     * @param value see {@link Wave#value()}
+     * @param isPresent whether the present wave is among them
+     */
+    public record Step(
+            int wave,
+            long targets,
+            long applied,
+            long failed,
+            @Nullable String value,
+            boolean isPresent) {}
 }

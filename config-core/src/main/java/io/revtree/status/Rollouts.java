@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param held the number of due targets that are not absent, and wait for a wave, the end of a halt or the window
  * @param queued the number of held targets whose changes are in no roll-out yet
  * @param oldestHeld the time since which the oldest held target has been due; null if none is held
- * @param halted why a roll-out is halted, as a sentence with the remedy; null if none is
+ * @param halted why roll-outs are halted, as a sentence with the first remedies; null if none is
  * @param windowOpens when the window opens; null while it is open, and without a window
  * @param open the roll-outs that have not ended, the oldest first; none for a caller who reads only a part of the tree
  * @param unproved the number of applied targets that wait for the check, or have failed after their calls
  * @param soakSeconds the soak of the policy
+ * @param halts the explanations of the halts, the oldest first; none for a caller who reads only a part of the tree
+ * @param openWave the open wave and what it waits for, for people; null if none is open, and for a caller who reads only a part of the tree
  */
 public record Rollouts(
         String policy,
@@ -26,7 +28,35 @@ public record Rollouts(
         @Nullable Instant windowOpens,
         List<Rollout> open,
         long unproved,
-        long soakSeconds) {
+        long soakSeconds,
+        List<RolloutHalt> halts,
+        @Nullable String openWave) {
+
+    /**
+     * Creates roll-outs without explanations.
+     *
+     * @param policy see {@link #policy()}
+     * @param held see {@link #held()}
+     * @param queued see {@link #queued()}
+     * @param oldestHeld see {@link #oldestHeld()}
+     * @param halted see {@link #halted()}
+     * @param windowOpens see {@link #windowOpens()}
+     * @param open see {@link #open()}
+     * @param unproved see {@link #unproved()}
+     * @param soakSeconds see {@link #soakSeconds()}
+     */
+    public Rollouts(
+            String policy,
+            long held,
+            long queued,
+            @Nullable Instant oldestHeld,
+            @Nullable String halted,
+            @Nullable Instant windowOpens,
+            List<Rollout> open,
+            long unproved,
+            long soakSeconds) {
+        this(policy, held, queued, oldestHeld, halted, windowOpens, open, unproved, soakSeconds, List.of(), null);
+    }
 
     /**
      * Creates roll-outs without a soak and without unproved targets.

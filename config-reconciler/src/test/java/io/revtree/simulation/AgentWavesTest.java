@@ -57,7 +57,7 @@ class AgentWavesTest {
             tree.setMtu(1600);
             fleet.report(1, fleet.apply(0, "s0"), null);
             assertThat(fleet.poll(0, "s1")).isNull();
-            assertThat(tree.rollouts().halted()).contains("(/profiles/office)", "revtree retry push --all");
+            assertThat(tree.rollouts().halted()).contains("of /profiles/office", "revtree revert ");
 
             tree.setMtu(1700);
             fleet.apply(0, "s0");

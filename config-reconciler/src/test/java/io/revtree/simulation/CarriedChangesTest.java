@@ -260,7 +260,7 @@ class CarriedChangesTest {
 
             assertThat(fleet.callsIn(40)).isEmpty();
             assertThat(fleet.arrival(commit).halted()).isEqualTo(5);
-            assertThat(fleet.status("s0").held()).endsWith("a halt of /profiles");
+            assertThat(fleet.status("s0").held()).endsWith("a halt in roll-out 2 of /profiles/lab");
             fleet.root().setField(LAB, "mtu", 2000);
             fleet.callsIn(60);
             assertThat(fleet.reached(2000)).hasSize(10);

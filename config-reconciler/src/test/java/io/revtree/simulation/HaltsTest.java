@@ -73,7 +73,7 @@ class HaltsTest {
             assertThat(fleet.rollouts().halted()).isNull();
             assertThat(fleet.checks).last().isEqualTo(List.of("s0", "s2", "s3"));
             fleet.callsIn(20);
-            assertThat(fleet.rollouts().halted()).contains("wave 4: 2 targets failed or took more than 20s");
+            assertThat(fleet.rollouts().halted()).contains("2 targets failed or took more than 20s");
         });
     }
 

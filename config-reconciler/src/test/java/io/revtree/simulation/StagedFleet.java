@@ -100,6 +100,9 @@ final class StagedFleet {
 
     Consumer<Target<Switch>> duringCall = target -> {};
 
+    /** Whether the check fails whatever the devices have. */
+    boolean checkFails;
+
     private final List<String> calls = new ArrayList<>();
     private final Duration poll;
     private Instant origin = Instant.parse("2026-01-01T00:00:00Z");
@@ -229,7 +232,7 @@ final class StagedFleet {
     private void check(List<String> paths) throws IOException {
         List<String> names = paths.stream().map(StagedFleet::name).toList();
         checks.add(names);
-        if (names.stream().map(devices::get).anyMatch(config -> config != null && config.has(HARMFUL))) {
+        if (checkFails || names.stream().map(devices::get).anyMatch(config -> config != null && config.has(HARMFUL))) {
             throw new IOException("packets are lost");
         }
     }

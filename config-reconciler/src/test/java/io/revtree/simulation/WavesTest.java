@@ -30,7 +30,9 @@ class WavesTest {
             assertThat(fleet.callsIn(9)).isEqualTo("s0");
             assertThat(fleet.checks).isEmpty();
             assertThat(fleet.status("s9").state()).isEqualTo(TargetStatus.State.DUE);
-            assertThat(fleet.status("s9").held()).isEqualTo("waits for its wave");
+            assertThat(fleet.status("s9").held())
+                    .isEqualTo(
+                            "waits for its wave, after wave 1 of roll-out 1, which soaks until 2026-01-01T00:00:13Z");
             assertThat(fleet.rollouts().held()).isEqualTo(9);
             assertThat(fleet.callsIn(10)).isEqualTo("s1 s2");
             assertThat(fleet.callsIn(10)).isEqualTo("s3 s4 s5 s6 s7 s8 s9");
@@ -174,7 +176,8 @@ class WavesTest {
             fleet.setTime("2026-03-29T00:29:50Z");
             fleet.setMtu(2000);
             assertThat(fleet.callsIn(9)).isEmpty();
-            assertThat(fleet.status("s0").held()).isEqualTo("waits for the window");
+            assertThat(fleet.status("s0").held())
+                    .isEqualTo("waits for the window, which opens at 2026-03-29T00:30:00Z");
             assertThat(fleet.callsIn(2)).isEqualTo("s0");
             fleet.setTime("2026-03-29T01:59:55Z");
             assertThat(fleet.callsIn(4)).isEqualTo("s1 s2");
@@ -218,7 +221,7 @@ class WavesTest {
             assertThat(fleet.callsIn(1)).isEqualTo("s9");
             fleet.next();
             assertThatThrownBy(() -> fleet.reconcilers().passWave(PUSH, 1, 1))
-                    .hasMessageContaining("no roll-out 1 that is in wave 1");
+                    .hasMessageContaining("no roll-out 1 that is still in that wave");
             assertThat(fleet.callsIn(1)).isEqualTo("s1 s2");
             assertThat(fleet.reconcilers().free(PUSH, "/").freed()).isEqualTo(6);
             assertThat(fleet.callsIn(1)).isEqualTo("s3 s4 s5 s6 s7 s8");

@@ -31,6 +31,8 @@ import io.revtree.server.transport.PortTls;
 import io.revtree.server.watch.Watches;
 import io.revtree.service.access.Access;
 import io.revtree.service.access.AccessPolicy;
+import io.revtree.service.access.Audit;
+import io.revtree.service.access.Identity;
 import io.revtree.service.access.Patterns;
 import io.revtree.service.agent.AgentService;
 import io.revtree.service.live.LiveNodes;
@@ -579,7 +581,6 @@ public final class RevtreeServer implements AutoCloseable {
                 throw new IllegalArgumentException("without logins everybody is an admin, whom no rule of the access"
                         + " file binds; leave out --no-login, and give each caller a token");
             }
-            Notifier notifier = new Notifier(root, receivers, EventOrigin.of(treeName, storeUrl));
             Issuers trusted = new Issuers(issuers == null ? List::of : issuers, issuerTime, issuerPatience);
             QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX);
             threads.setName("revtree-server");
@@ -605,6 +606,12 @@ public final class RevtreeServer implements AutoCloseable {
             RootService service = new RootService(root, isStrict);
             AuditLog audit = new AuditLog(isBehindProxy, metrics == null ? event -> {} : metrics.auditCounter());
             Access access = new Access(root, policies, known.without(trusted::hasRemoved)).served();
+            Identity itself = new Identity("", Identity.Ceiling.ADMIN);
+            Notifier notifier = new Notifier(
+                    root,
+                    receivers,
+                    EventOrigin.of(treeName, storeUrl),
+                    () -> access.permit(itself, Audit.NONE).reconcilers());
             Admissions admissions = new Admissions(callers, access, service, audit);
             Readiness readiness = new Readiness(service);
             Watches watches = new Watches(new LiveNodes(root, service));

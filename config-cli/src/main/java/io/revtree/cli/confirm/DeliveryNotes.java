@@ -5,9 +5,11 @@ import io.revtree.service.TreeService;
 import io.revtree.service.text.Text;
 import io.revtree.status.Arrival;
 import io.revtree.status.Deadline;
+import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ public final class DeliveryNotes {
                 if (arrival.halted() > 0) {
                     notes.add(name + ": this commit is held at " + Text.count(arrival.halted(), "target", "targets")
                             + "; " + nextCommand.apply("status " + name) + " says why");
+                    remedy(reconcilers.status(name), commit, nextCommand).ifPresent(notes::add);
                 }
                 if (name.equals(confirmer) && !arrival.stragglers().isEmpty()) {
                     notes.add(name + ": the confirmation waits for absent or failing targets, such as "
@@ -48,5 +51,19 @@ public final class DeliveryNotes {
             // The commit has landed, so its command must not fail. The status reports the same fault.
         }
         return notes;
+    }
+
+    /** Returns a line with the first remedy of the halt that holds a commit. */
+    private static Optional<String> remedy(ReconcilerStatus status, Commit commit, UnaryOperator<String> nextCommand) {
+        return Stream.ofNullable(status.rollouts())
+                .flatMap(rollouts -> rollouts.halts().stream())
+                .filter(halt -> halt.heldCommits().stream()
+                        .anyMatch(held -> held.commit().equals(commit.id())))
+                .flatMap(halt -> halt.remedies().stream()
+                        .limit(1)
+                        .filter(remedy -> !remedy.commits().contains(commit.id()))
+                        .map(remedy -> Text.plain(status.name() + ": it waits for the halted " + halt.title() + "; "
+                                + remedy.purpose() + ": " + nextCommand.apply(remedy.command()))))
+                .findFirst();
     }
 }

@@ -78,7 +78,7 @@ public final class RolloutCommand extends ReconcilerCommand {
                 case "next" -> next(reconcilers, rollouts.open());
                 case "stop" -> reconcilers.stopRollouts(name, author.name(terminal()));
                 case "now" -> now(tree, out);
-                default -> new RolloutLines(rollouts, out).printWaves(name);
+                default -> new RolloutLines(rollouts, out, this::nextCommand).printWaves(status);
             }
             out.flush();
             if (action == null) {
@@ -97,8 +97,7 @@ public final class RolloutCommand extends ReconcilerCommand {
                         () -> new CommandFault(name + " has no open roll-out" + (number == null ? "" : " " + number)
                                 + " that you can see; " + nextCommand("rollout " + name) + " lists them"));
         reconcilers.passWave(name, chosen.number(), chosen.wave());
-        note("roll-out " + chosen.number() + " has passed wave " + chosen.wave() + " of "
-                + chosen.waves().size());
+        note("roll-out " + chosen.number() + " has passed " + RolloutLines.presentWave(chosen));
     }
 
     private void now(TreeConnection tree, Output out) {

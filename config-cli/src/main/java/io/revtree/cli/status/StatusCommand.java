@@ -119,7 +119,7 @@ public final class StatusCommand extends ReconcilerCommand {
             List<ReconcilerStatus> selected = name == null
                     ? reconcilers.list().stream().filter(this::isSelected).toList()
                     : List.of(named(reconcilers, name));
-            StatusLines lines = new StatusLines(reconcilers, out, isPending, isJson);
+            StatusLines lines = new StatusLines(reconcilers, out, isPending, isJson, this::nextCommand);
             List<String> missing =
                     awaited == null ? show(selected, lines) : await(tree.service(), selected, awaited, endNanos, lines);
             if (!missing.isEmpty()) {

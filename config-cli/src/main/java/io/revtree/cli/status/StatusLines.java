@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param out takes the lines
  * @param isPending whether all targets that are not applied are listed, instead of the first ones
  * @param isJson whether the lines are JSON
+ * @param nextCommand spells a command for the same tree
  */
-record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boolean isJson) {
+record StatusLines(
+        Reconcilers reconcilers, Output out, boolean isPending, boolean isJson, UnaryOperator<String> nextCommand) {
 
     private static final int SHOWN_MAX = 5;
     private static final int ERROR_LINES_MAX = 4;
@@ -112,7 +115,7 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
             out.line("  " + style.conflict("PROBLEM") + ": " + Text.plain(status.problem()));
         }
         if (rollouts != null) {
-            new RolloutLines(rollouts, out).printSummary();
+            new RolloutLines(rollouts, out, nextCommand).printSummary();
         }
     }
 
@@ -136,10 +139,18 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
                 .filter(target -> target.error() == null)
                 .limit(Math.min(all - withError, SHOWN_MAX))
                 .forEach(first::add);
-        first.forEach(target -> printTarget(target, ERROR_LINES_MAX));
+        first.forEach(target -> printTarget(target, isInHalt(status, target) ? 0 : ERROR_LINES_MAX));
         if (all > first.size()) {
             out.line("  and " + (all - first.size()) + " more; --pending lists all");
         }
+    }
+
+    /** Returns whether the lines of a halt have shown the error of a target. */
+    private static boolean isInHalt(ReconcilerStatus status, TargetStatus target) {
+        return Stream.ofNullable(status.rollouts())
+                .flatMap(rollouts -> rollouts.halts().stream())
+                .anyMatch(
+                        halt -> halt.causes().contains(target.path()) && Objects.equals(halt.error(), target.error()));
     }
 
     private void printTarget(TargetStatus target, int errorLinesMax) {
@@ -157,7 +168,7 @@ record StatusLines(Reconcilers reconcilers, Output out, boolean isPending, boole
                 + (target.nextTry() == null ? "" : ", next try " + style.moment(target.nextTry())));
         List<String> lines = linesOf(target.error());
         lines.stream().limit(errorLinesMax).forEach(line -> out.line("    | " + line));
-        if (lines.size() > errorLinesMax) {
+        if (lines.size() > errorLinesMax && errorLinesMax > 0) {
             out.line("    and " + Text.count(lines.size() - errorLinesMax, "more line", "more lines")
                     + "; --pending shows all");
         }

@@ -38,6 +38,7 @@ import io.revtree.internal.workflow.deadline.Listing;
 import io.revtree.internal.workflow.reconciler.ledger.Ledger;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
 import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
+import io.revtree.status.Reconcilers;
 import java.lang.reflect.Constructor;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -212,6 +214,13 @@ public interface Bridge {
 
     /** Returns the largest groups of failures of each reconciler. */
     List<FailureGroup> failures(ConfigRoot root, Region readable);
+
+    /**
+     * Returns {@link ConfigRoot#reconcilers(Region)} for a server.
+     *
+     * @param isProtected whether a commit has changed nodes that only a proposal may change on a branch, so that its revert is a proposal too
+     */
+    Reconcilers reconcilers(ConfigRoot root, Region readable, BiPredicate<String, CommitId> isProtected);
 
     /** Returns the targets of a reconciler that commits have made due, as far as they are known. */
     Map<CommitId, OwnTargets> ownTargets(ConfigRoot root, Region readable, String name, List<CommitId> commits);

@@ -12,9 +12,11 @@ import io.revtree.internal.workflow.deadline.Deadlines;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.proposal.ProposalEntries;
+import io.revtree.internal.workflow.reconciler.due.Alarms;
 import io.revtree.internal.workflow.reconciler.ledger.Ledgers;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import io.revtree.proposal.ProposalProtos;
+import io.revtree.status.RolloutHalt;
 import io.revtree.store.Registration;
 import java.time.Clock;
 import java.time.Duration;
@@ -78,6 +80,11 @@ public final class EventRecords {
 
     public List<Alarm> alarms(String reconciler) {
         return ledgers.alarms(reconciler);
+    }
+
+    /** Returns whether an alarm is that of a halt. */
+    public static boolean isOf(RolloutHalt halt, Alarm alarm) {
+        return alarm.getCondition().equals(Alarms.ofHalt(halt.number()));
     }
 
     /** Calls back when a branch or a side branch may have moved. The callback must not block, and may be missed. */

@@ -57,6 +57,7 @@ final class HistoryTranscript {
         } catch (ConfigException | IllegalArgumentException e) {
             answer = refusal(e);
         }
+        answer = Objects.requireNonNull(ComparedAnswers.of(answer));
         if (answer.equals(states.put(question, answer))) {
             return;
         }
@@ -89,7 +90,10 @@ final class HistoryTranscript {
     }
 
     private static String joined(Object[] words) {
-        return Arrays.stream(words).map(HistoryTranscript::text).collect(Collectors.joining(" "));
+        return Arrays.stream(words)
+                .map(ComparedAnswers::of)
+                .map(HistoryTranscript::text)
+                .collect(Collectors.joining(" "));
     }
 
     static String text(@Nullable Object value) {

@@ -194,7 +194,7 @@ final class ScriptedInstance {
         transcript.state("sought", next::sought);
         transcript.state("next event", next::nextEvent);
         transcript.state("check", () -> waiting == null ? null : waiting.wave() + " " + waiting.targets());
-        transcript.state("agenda's answers", () -> next.otherAnswers().toString());
+        transcript.state("agenda's answers", () -> String.valueOf(ComparedAnswers.of(next.otherAnswers())));
     }
 
     private void writeLease(String holder) {

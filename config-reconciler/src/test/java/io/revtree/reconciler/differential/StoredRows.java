@@ -59,13 +59,19 @@ final class StoredRows {
             }
         }
         // The id of the tree covers each byte, and the sequence shows a transaction that has written without need.
-        world.transcript.answer("stored", name, head.sequence(), tree.id());
+        world.transcript.answer(
+                "stored",
+                name,
+                head.sequence(),
+                whole.getAlarmsList().stream().allMatch(ComparedAnswers::isCompared)
+                        ? tree.id()
+                        : "with alarms of halts");
         BlobId schema = repository.commits().read(head.commit()).schema();
         world.transcript.state("features of " + name, () -> features(schema).toString());
     }
 
     private void noteTable(String table, List<?> stored) {
-        Set<Object> present = new LinkedHashSet<>(stored);
+        Set<Object> present = new LinkedHashSet<>((List<?>) Objects.requireNonNull(ComparedAnswers.of(stored)));
         Set<Object> before = Objects.requireNonNullElse(rows.put(table, present), Set.of());
         present.stream()
                 .filter(row -> !before.contains(row))

@@ -8,8 +8,10 @@ import io.revtree.ConfigSnapshot;
 import io.revtree.InvalidPathException;
 import io.revtree.NodeNotFoundException;
 import io.revtree.Region;
+import io.revtree.internal.bridge.Bridge;
 import io.revtree.service.access.Identity.Ceiling;
 import io.revtree.service.request.RequestException;
+import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -172,6 +174,21 @@ public final class Permit {
     /** Returns the protections of a branch. */
     public List<Protected> protections(String branch) {
         return policy == null ? List.of() : policy.protections(branch);
+    }
+
+    /** Returns the reconcilers with the targets that the caller may read. Their remedies are proposals where the policy asks for one. */
+    public Reconcilers reconcilers() {
+        return Bridge.CORE.reconcilers(access.root(), readable(), this::hasChangedProtected);
+    }
+
+    private boolean hasChangedProtected(String branch, CommitId commit) {
+        return protections(branch).stream()
+                .map(Protected::region)
+                .reduce(Region::union)
+                .map(region -> Bridge.CORE
+                        .asChange(access.root().diff(commit + "~1", commit.toString()))
+                        .firstEffectiveChange(region, Region.NONE))
+                .isPresent();
     }
 
     /** Returns the approvers that the protections of any branch require. */

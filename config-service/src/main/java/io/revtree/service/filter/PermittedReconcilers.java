@@ -27,7 +27,7 @@ public final class PermittedReconcilers implements Reconcilers {
         this.root = root;
         this.filter = filter;
         this.permit = filter.permit();
-        this.readable = root.reconcilers(permit.readable());
+        this.readable = permit.reconcilers();
     }
 
     @Override

@@ -5,16 +5,21 @@ import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.ledger.LedgerProtos.Alarm;
+import io.revtree.status.Reconcilers;
+import io.revtree.status.RolloutHalt;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The halts or the brakes of all reconcilers. A position has the time of an alarm by the name of its reconciler. */
-record AlarmEvents(ConfigRoot root, EventRecords records, EventKind kind) implements EventSource {
+record AlarmEvents(ConfigRoot root, EventRecords records, EventKind kind, Supplier<Reconcilers> reconcilers)
+        implements EventSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlarmEvents.class);
 
@@ -72,11 +77,28 @@ record AlarmEvents(ConfigRoot root, EventRecords records, EventKind kind) implem
                 + (alarm.getCondition().equals("disputed")
                         ? " holds targets"
                         : alarm.getIsBrake() ? " paused" : " halted");
-        return new Notification(kind.word(), Notification.time(alarm.getTime()), heading, "/reconcilers?name=" + name)
+        Notification event = new Notification(
+                        kind.word(), Notification.time(alarm.getTime()), heading, "/reconcilers?name=" + name)
                 .with("reconciler", name)
                 .with("branch", alarm.getBranch())
                 .with("commit", Notification.hex(alarm.getCommit()))
                 .with("title", alarm.getReason())
                 .withPaths(alarm.getPathsList(), alarm.getTargets());
+        RolloutHalt halt = alarm.getIsBrake() ? null : lasting(name, alarm);
+        return halt == null ? event : event.explaining(halt);
+    }
+
+    /** Returns the halt of an alarm; null if it has ended, since its remedy would then take back commits for nothing. */
+    private @Nullable RolloutHalt lasting(String name, Alarm alarm) {
+        try {
+            return Stream.ofNullable(reconcilers.get().status(name).rollouts())
+                    .flatMap(rollouts -> rollouts.halts().stream())
+                    .filter(halt -> EventRecords.isOf(halt, alarm))
+                    .findFirst()
+                    .orElse(null);
+        } catch (ConfigException e) {
+            LOG.debug("the halt of the reconciler {} cannot be explained", name, e);
+            return null;
+        }
     }
 }

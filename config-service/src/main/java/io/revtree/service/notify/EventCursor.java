@@ -5,6 +5,7 @@ import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.util.thread.Retries;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.service.notify.EventSource.Advance;
+import io.revtree.status.Reconcilers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -52,7 +54,13 @@ final class EventCursor {
     private boolean isGone;
 
     /** Creates the cursor, and stores the present as its position unless it has one. */
-    EventCursor(ConfigRoot root, EventRecords records, EventReceiver receiver, EventSender sender, EventKind kind) {
+    EventCursor(
+            ConfigRoot root,
+            EventRecords records,
+            EventReceiver receiver,
+            EventSender sender,
+            EventKind kind,
+            Supplier<Reconcilers> reconcilers) {
         this.records = records;
         this.receiver = receiver;
         this.sender = sender;
@@ -61,7 +69,7 @@ final class EventCursor {
         // Servers of several branches may share a file. The name of a branch can be too long for the ref.
         this.name = receiver.name() + "/" + kind.word() + (kind == EventKind.COMMIT ? "-" + uuid(root.name()) : "");
         this.source = switch (kind) {
-            case HALT, BRAKE -> new AlarmEvents(root, records, kind);
+            case HALT, BRAKE -> new AlarmEvents(root, records, kind, reconcilers);
             case ROLLBACK -> new RollbackEvents(root, records, receiver.pathsOf(kind));
             case PROPOSAL -> new ProposalEvents(root, records, receiver.pathsOf(kind));
             case COMMENT -> new CommentEvents(root, records, receiver.pathsOf(kind));

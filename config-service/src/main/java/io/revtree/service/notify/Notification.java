@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
+import io.revtree.status.RolloutHalt;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +18,10 @@ public final class Notification {
     static final int PATHS_MAX = 20;
     private static final int PATHS_IN_LINE = 3;
     private static final int CHARS_MAX = 200;
+    private static final int ROLLOUTS_MAX = 100;
+    private static final int SUSPECTS_MAX = 3;
+    private static final int COMMAND_CHARS_MAX = 800;
+    private static final int SHORT_ID_DIGITS = 12;
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
     private final String type;
@@ -81,6 +86,35 @@ public final class Notification {
         return with("count", count);
     }
 
+    /** Adds the roll-outs of a halt, its suspects and its first remedy. That is never cut, since the rest of a command would be another one. */
+    Notification explaining(RolloutHalt halt) {
+        JsonArray rollouts = new JsonArray();
+        halt.rollouts().stream().limit(ROLLOUTS_MAX).forEach(rollouts::add);
+        data.add("rollouts", rollouts);
+        JsonArray suspects = new JsonArray();
+        for (RolloutHalt.CommitSummary each :
+                halt.suspects().stream().limit(SUSPECTS_MAX).toList()) {
+            JsonObject suspect = new JsonObject();
+            suspect.addProperty("commit", each.commit().toString());
+            suspect.addProperty("author", line(each.author()));
+            suspect.addProperty("title", line(each.subject()));
+            JsonArray paths = new JsonArray();
+            each.paths().stream().map(Notification::line).forEach(paths::add);
+            suspect.add("paths", paths);
+            suspects.add(suspect);
+        }
+        data.add("suspects", suspects);
+        halt.remedies().stream()
+                .limit(1)
+                .filter(remedy -> remedy.command().length() <= COMMAND_CHARS_MAX
+                        && !INVISIBLE.matcher(remedy.command()).find())
+                .forEach(remedy -> {
+                    data.addProperty("remedy", "revtree " + remedy.command());
+                    with("remedy_purpose", remedy.purpose());
+                });
+        return with("suspect_count", halt.suspects().size());
+    }
+
     Notification from(EventOrigin origin) {
         return with("tree", origin.tree()).with("store", origin.store()).with("server", origin.server());
     }
@@ -119,6 +153,9 @@ public final class Notification {
                         + part(" — ", "author")
                         + part("; ", "reason")
                         + pathsInLine()
+                        + part("; ", "remedy_purpose")
+                        + part(": ", "remedy")
+                        + suspectsInLine()
                         + (origin.isEmpty() ? "" : " ·" + origin),
                 page,
                 route);
@@ -126,6 +163,20 @@ public final class Notification {
 
     private String part(String separator, String member) {
         return data.has(member) ? separator + data.get(member).getAsString() : "";
+    }
+
+    private String suspectsInLine() {
+        StringBuilder text = new StringBuilder();
+        for (JsonElement each : data.has("suspects") ? data.getAsJsonArray("suspects") : new JsonArray()) {
+            JsonObject suspect = each.getAsJsonObject();
+            text.append(" · suspect ")
+                    .append(suspect.get("commit").getAsString(), 0, SHORT_ID_DIGITS)
+                    .append(" by ")
+                    .append(suspect.get("author").getAsString())
+                    .append(": ")
+                    .append(suspect.get("title").getAsString());
+        }
+        return text.toString();
     }
 
     private String pathsInLine() {

@@ -4,9 +4,11 @@ import io.revtree.ConfigRoot;
 import io.revtree.UnreadableTreeException;
 import io.revtree.internal.bridge.Bridge;
 import io.revtree.internal.util.thread.SystemCalls;
+import io.revtree.status.Reconcilers;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The notifications of one server. Each receiver has a thread of its own, so a dead one delays nothing else. Thread-safe. */
@@ -16,21 +18,23 @@ public final class Notifier implements AutoCloseable {
 
     /** Creates a notifier whose events do not name their origin. */
     public Notifier(ConfigRoot root, List<EventReceiver> receivers) {
-        this(root, receivers, new EventOrigin("", "", ""));
+        this(root, receivers, new EventOrigin("", "", ""), root::reconcilers);
     }
 
     /**
      * Stores the positions of new receivers, which thus hear of everything that happens after this call.
      *
+     * @param reconcilers returns the status that explains halts, under the protections that are in force
      * @throws UnreadableTreeException if the tree has format version 1
      */
-    public Notifier(ConfigRoot root, List<EventReceiver> receivers, EventOrigin origin) {
+    public Notifier(
+            ConfigRoot root, List<EventReceiver> receivers, EventOrigin origin, Supplier<Reconcilers> reconcilers) {
         if (!receivers.isEmpty() && !root.proposalRecords().areSupported()) {
             throw new UnreadableTreeException(
                     "notifications need format version 2, and the tree has version 1; run revtree upgrade");
         }
         loops = receivers.stream()
-                .map(receiver -> new ReceiverLoop(root, Bridge.CORE.events(root), receiver, origin))
+                .map(receiver -> new ReceiverLoop(root, Bridge.CORE.events(root), receiver, origin, reconcilers))
                 .toList();
     }
 

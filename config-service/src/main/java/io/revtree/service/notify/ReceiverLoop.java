@@ -5,10 +5,12 @@ import io.revtree.ConfigRoot;
 import io.revtree.internal.bridge.EventRecords;
 import io.revtree.internal.util.thread.SystemCalls;
 import io.revtree.internal.workflow.lease.LeaseKeeper;
+import io.revtree.status.Reconcilers;
 import io.revtree.store.Registration;
 import io.revtree.store.StoreException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,13 +37,18 @@ final class ReceiverLoop {
     private long neededNanos;
     private @Nullable Registration hints;
 
-    ReceiverLoop(ConfigRoot root, EventRecords records, EventReceiver receiver, EventOrigin origin) {
+    ReceiverLoop(
+            ConfigRoot root,
+            EventRecords records,
+            EventReceiver receiver,
+            EventOrigin origin,
+            Supplier<Reconcilers> reconcilers) {
         this.records = records;
         this.name = receiver.name();
         this.sender = new EventSender(receiver.endpoint(), origin);
         this.cursors = receiver.kinds().stream()
                 .sorted()
-                .map(kind -> new EventCursor(root, records, receiver, sender, kind))
+                .map(kind -> new EventCursor(root, records, receiver, sender, kind, reconcilers))
                 .toList();
         this.thread = SystemCalls.daemon(this::run, "revtree-notify-" + name);
     }

@@ -303,7 +303,7 @@ public final class RootService implements TreeService {
 
     @Override
     public Reconcilers reconcilers() {
-        return permit.isByRules() ? new PermittedReconcilers(root, filter) : root.reconcilers();
+        return permit.isByRules() ? new PermittedReconcilers(root, filter) : permit.reconcilers();
     }
 
     @Override

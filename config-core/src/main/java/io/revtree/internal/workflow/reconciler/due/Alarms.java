@@ -58,7 +58,7 @@ public final class Alarms {
         records.alarms()
                 .setRaised(Stream.concat(
                                 Stream.of(records.pause().reason().name()),
-                                records.rollouts().halts().stream().map(halt -> HALT + halt.number()))
+                                records.rollouts().halts().stream().flatMap(Alarms::conditions))
                         .toList());
     }
 
@@ -110,7 +110,7 @@ public final class Alarms {
             raiseOnce(RING_PROBLEM, () -> new AlarmLog.Content(false, reason, ByteString.EMPTY, 0, List.of()));
         }
         if (records.rolloutTables().hasEditedHalts()) {
-            records.rollouts().halts().forEach(halt -> raiseOnce(HALT + halt.number(), () -> content(halt)));
+            records.rollouts().halts().forEach(this::raiseHalt);
         } else if (records.hasWaves()) { // the same halts last, and need not be read
             records.alarms().raised().stream()
                     .filter(OF_ROLLOUTS.asMatchPredicate())
@@ -118,13 +118,32 @@ public final class Alarms {
         }
     }
 
+    /** Later failures of its wave can add roll-outs to a halt, which then gets another alarm. */
+    private void raiseHalt(Halt halt) {
+        List<String> conditions = conditions(halt).toList();
+        lasting.addAll(conditions);
+        if (!records.alarms().raised().containsAll(conditions)) {
+            records.alarms().add(ofHalt(halt.number()), records.settings().branch(), now.getAsLong(), content(halt));
+        }
+    }
+
+    private static Stream<String> conditions(Halt halt) {
+        List<Long> rollouts = halt.rollouts().size() == 1 ? List.of() : halt.rollouts();
+        return Stream.concat(
+                Stream.of(ofHalt(halt.number())), rollouts.stream().map(each -> ofHalt(halt.number()) + " " + each));
+    }
+
+    /** Returns the condition that the alarms of a halt have. */
+    public static String ofHalt(long number) {
+        return HALT + number;
+    }
+
     private AlarmLog.Content content(Halt halt) {
         RolloutRecord rollout = Objects.requireNonNull(records.rollouts().rollout(Collections.max(halt.rollouts())));
         Set<String> causes = halt.isStop() ? Set.of() : halt.targets();
         return new AlarmLog.Content(
                 false,
-                "roll-out " + rollout.number() + ", wave "
-                        + Math.max(1, rollout.waves().size()) + ": " + halt.reason(),
+                HaltText.title(halt),
                 rollout.start().commit(),
                 causes.size(),
                 causes.stream().limit(PATHS_MAX).toList());

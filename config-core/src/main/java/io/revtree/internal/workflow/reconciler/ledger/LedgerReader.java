@@ -8,12 +8,16 @@ import io.revtree.internal.commit.repository.Repository;
 import io.revtree.internal.workflow.lease.LeaseRef;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.edit.CopiedLedger;
+import io.revtree.internal.workflow.reconciler.remedy.BranchFacts;
+import io.revtree.internal.workflow.reconciler.remedy.HaltReport;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.OwnTargetIndex;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
+import io.revtree.status.RolloutHalt;
 import io.revtree.store.BlobId;
 import java.lang.ref.SoftReference;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,9 @@ final class LedgerReader {
     /** A report, and all that it was computed from. */
     private record Known(BlobId records, BlobId head, boolean isCopy, LedgerReport report) {}
 
+    /** The explanations of a report's halts, and all that they were computed from. */
+    private record Explained(LedgerReport report, BranchFacts facts, List<RolloutHalt> halts) {}
+
     private final Repository repository;
     private final String name;
     private final Ledgers ledgers;
@@ -37,6 +44,7 @@ final class LedgerReader {
 
     private volatile @Nullable Ledger ledger;
     private volatile @Nullable Known known;
+    private volatile @Nullable Explained explained;
     private SoftReference<@Nullable OwnTargetIndex> ownTargets = new SoftReference<>(null);
 
     /** Prepares to read, without asking the store. */
@@ -95,6 +103,23 @@ final class LedgerReader {
         });
     }
 
+    /** Returns the explanations of the halts in a report. */
+    List<RolloutHalt> explain(LedgerReport report) {
+        if (report.halts().isEmpty()) {
+            return List.of();
+        }
+        BranchFacts facts = ledgers.factsOf(
+                report.records().settings().branch(), report.head().commit());
+        Explained last = explained;
+        if (last == null || last.report != report || !last.facts.equals(facts)) {
+            HaltReport halts = new HaltReport(repository, name, report, facts);
+            last = new Explained(
+                    report, facts, report.halts().stream().map(halts::explain).toList());
+            explained = last;
+        }
+        return last.halts;
+    }
+
     private LedgerRecords registered(@Nullable LedgerRecords records) {
         if (records == null || !records.settings().isRegistered()) {
             throw ledgers.unknown(name);
@@ -129,6 +154,7 @@ final class LedgerReader {
             }
             CommitState state = of.compare(records, head).targets().head();
             LedgerReport report = new LedgerReport(name, records, records.clock(repository.now()), state, null);
+            explained = null;
             known = new Known(records.storedId(), state.commit().id(), isCopy, report);
             return report;
         } catch (CorruptObjectException e) {

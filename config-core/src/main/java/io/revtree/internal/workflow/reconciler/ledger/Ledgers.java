@@ -2,12 +2,14 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import com.google.protobuf.Message;
 import io.revtree.ConfigPath;
+import io.revtree.CorruptObjectException;
 import io.revtree.FaultKind;
 import io.revtree.InvalidNameException;
 import io.revtree.ReconcilerException;
 import io.revtree.internal.commit.branch.Branch;
 import io.revtree.internal.commit.branch.BranchHead;
 import io.revtree.internal.commit.branch.Branches;
+import io.revtree.internal.commit.branch.DeadlineGuard;
 import io.revtree.internal.commit.branch.SideBranch;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.commit.refs.RefName;
@@ -22,6 +24,7 @@ import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.MoveHistory;
 import io.revtree.internal.workflow.reconciler.edit.InstanceContext;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
+import io.revtree.internal.workflow.reconciler.remedy.BranchFacts;
 import io.revtree.internal.workflow.reconciler.report.Progress;
 import io.revtree.internal.workflow.reconciler.report.RolloutConditions;
 import io.revtree.internal.workflow.reconciler.settings.AgentSettings;
@@ -29,8 +32,11 @@ import io.revtree.internal.workflow.reconciler.settings.InstanceOptions;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.ledger.LedgerProtos.Alarm;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +64,7 @@ public final class Ledgers {
 
     /** Returns the reconcilers for a caller to whom only some nodes exist as targets. */
     public VisibleReconcilers within(NodeSet nodes) {
-        return new VisibleReconcilers(repository, branches, this, nodes);
+        return new VisibleReconcilers(repository, branches, this, nodes, (branch, commit) -> false);
     }
 
     /** Sets the source of {@link MoveHistory.Merges}. The deadlines supply it, and are created after this registry, since they need it too. */
@@ -156,6 +162,32 @@ public final class Ledgers {
         } catch (ReconcilerException e) {
             return Progress.UNKNOWN;
         }
+    }
+
+    /** Returns the facts on which the remedies for the halts of a branch depend. */
+    BranchFacts factsOf(String branch, CommitObject head) {
+        Set<Long> unconfirmed = new HashSet<>();
+        List<String> patterns = new ArrayList<>();
+        try {
+            branches.deadlines().rollbacks(branch, head).forEach((commit, rollback) -> {
+                if (rollback == DeadlineGuard.UNDECIDED) {
+                    unconfirmed.add(commit);
+                }
+            });
+        } catch (CorruptObjectException e) {
+            // Damaged deadlines roll nothing back.
+        }
+        for (String name : names()) {
+            try {
+                LedgerSubject subject = reader(name).ledger().subject();
+                if (subject.branch().equals(branch)) {
+                    patterns.add(subject.pattern());
+                }
+            } catch (ReconcilerException | CorruptObjectException e) {
+                // A reconciler that is forgotten or damaged makes no calls.
+            }
+        }
+        return new BranchFacts(unconfirmed, patterns);
     }
 
     /** Deletes the records of a reconciler, unless it is running. */

@@ -55,9 +55,9 @@ final class RolloutSteering {
             } else if (!hasRun) {
                 throw refusal(
                         isPresent
-                                ? "has not begun wave " + wave + " of roll-out " + number + "; revtree status "
+                                ? "has not begun the next wave of roll-out " + number + "; revtree status "
                                         + ledger.name() + " --pending shows what its targets wait for"
-                                : "has no roll-out " + number + " that is in wave " + wave + "; revtree rollout "
+                                : "has no roll-out " + number + " that is still in that wave; revtree rollout "
                                         + ledger.name() + " shows the open ones");
             }
         });

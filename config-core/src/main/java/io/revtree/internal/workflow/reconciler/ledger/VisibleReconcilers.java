@@ -18,6 +18,7 @@ import io.revtree.internal.history.log.VisibleCommits;
 import io.revtree.internal.tree.node.NodeSet;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.edit.Brakes;
+import io.revtree.internal.workflow.reconciler.remedy.HaltReport;
 import io.revtree.internal.workflow.reconciler.report.LedgerReport;
 import io.revtree.internal.workflow.reconciler.report.ReachedTargets;
 import io.revtree.internal.workflow.reconciler.report.RolloutReport;
@@ -25,6 +26,7 @@ import io.revtree.status.Arrival;
 import io.revtree.status.FreedTargets;
 import io.revtree.status.ReconcilerStatus;
 import io.revtree.status.Reconcilers;
+import io.revtree.status.RolloutHalt;
 import io.revtree.status.TargetQuery;
 import io.revtree.status.TargetStatus;
 import io.revtree.status.Unsent;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,8 +43,14 @@ import org.slf4j.LoggerFactory;
  * The reconcilers of an open tree as one caller sees and steers them: the status, and the requests of an operator. Thread-safe.
  *
  * @param visible the nodes that exist as targets for the caller
+ * @param isProtected whether a commit has changed nodes that only a proposal may change on a branch
  */
-public record VisibleReconcilers(Repository repository, Branches branches, Ledgers ledgers, NodeSet visible)
+public record VisibleReconcilers(
+        Repository repository,
+        Branches branches,
+        Ledgers ledgers,
+        NodeSet visible,
+        BiPredicate<String, CommitId> isProtected)
         implements Reconcilers {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.revtree.ledger.Ledgers");
@@ -77,9 +86,19 @@ public record VisibleReconcilers(Repository repository, Branches branches, Ledge
 
     @Override
     public ReconcilerStatus status(String name) {
-        return ledgers.reader(name)
-                .ask((report, holder) ->
-                        shown(report).status().of(holder.instance(), holder.lastSeen(), repository.writeProblem()));
+        LedgerReader reader = ledgers.reader(name);
+        return reader.ask((report, holder) -> {
+            String branch = report.records().settings().branch();
+            List<RolloutHalt> halts = reader.explain(shown(report)).stream()
+                    .map(halt -> HaltReport.proposed(halt, commit -> isProtected.test(branch, commit)))
+                    .toList();
+            return shown(report).status().of(holder.instance(), holder.lastSeen(), repository.writeProblem(), halts);
+        });
+    }
+
+    /** Returns these reconcilers for a server, whose remedies are proposals where it protects nodes. */
+    public VisibleReconcilers protecting(BiPredicate<String, CommitId> test) {
+        return new VisibleReconcilers(repository, branches, ledgers, visible, test);
     }
 
     @Override

@@ -73,6 +73,15 @@ public final class WaveSizes {
         return UNLIMITED;
     }
 
+    /** Returns the position, from 1, of the size that applies after some of all targets have passed. The rest follows the last size. */
+    public int position(long passed, long all) {
+        int index = 0;
+        while (index < sizes.size() && sizes.get(index).of(all) <= passed) {
+            index++;
+        }
+        return index + 1;
+    }
+
     /**
      * Returns the fewest waves in which a change can reach the waiting targets, each wave as the rings of its targets. The hundredth has all
      * the rest.

@@ -7,13 +7,11 @@ import io.revtree.internal.workflow.reconciler.due.CommitState;
 import io.revtree.internal.workflow.reconciler.due.CommitStep;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
 import io.revtree.internal.workflow.reconciler.input.Read;
-import io.revtree.internal.workflow.reconciler.input.ReadResult;
 import io.revtree.internal.workflow.reconciler.stored.CallResult;
 import io.revtree.internal.workflow.records.RecordIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +51,7 @@ final class CauseSearch {
      */
     @Nullable
     List<CommitObject> causes(String path, CallResult last, long since, boolean isApplied) {
-        // A call that fails early has not come to the read that made it due.
-        List<Read> reads = Stream.concat(last.input().reads().stream(), last.appliedReads().stream())
-                .map(ReadResult::read)
-                .distinct()
-                .toList();
+        List<Read> reads = last.knownReads();
         if (!isKnowable.test(path, path)
                 || !reads.stream()
                         .allMatch(read -> isKnowable.test(path, read.path().toString()))) {

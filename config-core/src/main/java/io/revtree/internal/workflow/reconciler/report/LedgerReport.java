@@ -36,6 +36,7 @@ public final class LedgerReport {
     private final ArrivalReport arrivals;
     private final Map<SetState, LedgerReport> parts = new ConcurrentHashMap<>();
     private volatile @Nullable List<FailureGroup> failures;
+    private volatile @Nullable List<HaltedTargets> halts;
 
     /** Takes records that are not edited any more, and either their head or the reason why there is none. The caller may read everything. */
     public LedgerReport(
@@ -93,6 +94,27 @@ public final class LedgerReport {
             failures = known;
         }
         return known;
+    }
+
+    /** Returns the halts that this report's caller may see. A reconciler that cannot work has none to explain. */
+    public List<HaltedTargets> halts() {
+        List<HaltedTargets> known = halts;
+        if (known == null) {
+            boolean isShown =
+                    view.hasHead() && view.visible().isAll() && view.records().hasWaves();
+            known = isShown ? view.rollouts().halts() : List.of();
+            halts = known;
+        }
+        return known;
+    }
+
+    public LedgerRecords records() {
+        return view.records();
+    }
+
+    /** Returns the head with which the records were compared; throws if the reconciler cannot work. */
+    public CommitState head() {
+        return view.head();
     }
 
     /** Returns whether this report can be used again at a later time, if the records and the head are the same. Damage may have been repaired. */

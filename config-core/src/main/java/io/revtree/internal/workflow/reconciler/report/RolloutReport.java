@@ -3,6 +3,7 @@ package io.revtree.internal.workflow.reconciler.report;
 import io.revtree.internal.commit.graph.CommitObject;
 import io.revtree.internal.workflow.reconciler.device.CallGate;
 import io.revtree.internal.workflow.reconciler.device.TargetPresence;
+import io.revtree.internal.workflow.reconciler.due.HaltText;
 import io.revtree.internal.workflow.reconciler.due.VisibleTargets;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.ChangesCache;
@@ -38,6 +39,11 @@ public final class RolloutReport {
     private final List<RolloutTarget> needingWave;
     private final Holds holds;
 
+    private volatile @Nullable List<Rollout> open;
+
+    /** Empty if no wave is open, and null until it is needed. */
+    private volatile @Nullable String openWave;
+
     public RolloutReport(String name, LedgerRecords records, WaveClock clock) {
         this.name = name;
         this.records = records;
@@ -62,13 +68,12 @@ public final class RolloutReport {
                         .anyMatch(wave -> wave.failed() > 0);
     }
 
-    /** Returns the status, given the caller's due targets. A caller who reads a part of the tree must not learn of other targets. */
+    /** Returns the status without the explanations of halts, given the caller's due targets. A caller who reads a part of the tree must not learn of other targets. */
     Rollouts status(List<TargetState> due, VisibleTargets visible) {
         List<TargetState> held = due.stream()
                 .filter(row -> new CallGate(records, clock).isHeld(row) && !TargetPresence.isAbsent(records, row))
                 .toList();
-        List<Rollout> open = open();
-        String halted = whyHalted(open);
+        String halted = whyHalted();
         return new Rollouts(
                 OptionList.ofWaves(records.settings()),
                 held.size(),
@@ -83,11 +88,13 @@ public final class RolloutReport {
                         .orElse(null),
                 halted == null || visible.isAll() ? halted : "a roll-out is halted; an admin sees why",
                 clock.windowOpens(),
-                visible.isAll() ? open : List.of(),
+                visible.isAll() ? open() : List.of(),
                 unpassed()
                         .filter(target -> visible.has(target.path()) && records.pending(target.path()) == null)
                         .count(),
-                TimeUnit.MICROSECONDS.toSeconds(records.settings().waves().soakMicros()));
+                TimeUnit.MICROSECONDS.toSeconds(records.settings().waves().soakMicros()),
+                List.of(),
+                visible.isAll() ? openWave() : null);
     }
 
     /** Returns the targets for which a commit still waits even if their calls have succeeded: their check is to come, or has failed. */
@@ -121,31 +128,23 @@ public final class RolloutReport {
         return records.changeSearch().hasRingProblem();
     }
 
-    /** Returns why an operator is needed, with the remedy; null if none is. */
-    public @Nullable String whyHalted() {
-        return whyHalted(open());
+    /** Returns the halts with their targets, the oldest first; none while no wave can open at all. */
+    public List<HaltedTargets> halts() {
+        return hasRingProblem() ? List.of() : HaltedTargets.all(state, holds, open());
     }
 
-    private @Nullable String whyHalted(List<Rollout> open) {
+    /** Returns why an operator is needed, and where to find the remedy; null if none is. */
+    public @Nullable String whyHalted() {
         if (hasRingProblem()) {
             return "no wave opens, because --wave-by cannot order the targets: "
                     + records.changeSearch().ringProblem() + "; start the reconciler with another field";
         }
-        Rollout newest = open.stream()
-                .filter(each -> each.phase() == Rollout.Phase.HALTED)
-                .reduce((older, newer) -> newer)
-                .orElse(null);
-        if (newest == null) {
-            return null;
-        }
-        String again =
-                newest.causes().stream().map(records::state).allMatch(row -> TargetPresence.isAbsent(records, row))
-                        ? "bring the device back"
-                        : "try it again with revtree retry " + name + " --all";
-        return "roll-out " + newest.number() + " (" + String.join(", ", newest.carries()) + ") is halted in wave "
-                + newest.wave() + ": " + newest.reason() + ";"
-                + (newest.causes().isEmpty() ? "" : " correct or revert the change, " + again + ", or")
-                + " go on with revtree rollout " + name + " next";
+        List<String> titles = halts().stream()
+                .map(each -> "halted " + HaltText.title(each.halt()))
+                .toList();
+        return titles.isEmpty()
+                ? null
+                : String.join("; ", titles) + "; revtree status " + name + " names the suspects and the remedy";
     }
 
     /** Returns why a held target gets no call. */
@@ -153,22 +152,40 @@ public final class RolloutReport {
         RolloutTarget target = records.rollouts().target(row.path());
         if (target == null || holds.isHalted(target) || hasRingProblem()) {
             Halt halt = target == null || !seesAll ? null : holds.halt(target);
-            return "waits for the end of a halt"
-                    + (halt == null
-                            ? ""
-                            : " of " + String.join(", ", RolloutSummary.abbreviated(halt.places().stream())));
+            return "waits for the end of a halt" + (halt == null ? "" : " in " + HaltText.rollouts(halt));
         }
         RolloutTarget absent = absentPredecessor(target);
         if (absent != null) {
             return "waits for " + (seesAll ? absent.path() + ", " : "")
                     + "an absent target with a lower value of --wave-by"
                     + (seesAll ? "; to go on without it: revtree rollout " + name + " now " + absent.path() : "");
+        } else if (clock.windowOpens() != null) {
+            return "waits for the window, which opens at " + OpenWaveText.time(clock.windowOpens());
         }
-        return clock.windowOpens() != null ? "waits for the window" : "waits for its wave";
+        String wave = seesAll ? openWave() : null;
+        return "waits for its wave" + (wave == null ? "" : ", after " + wave);
+    }
+
+    private @Nullable String openWave() {
+        String known = openWave;
+        if (known == null) {
+            known = state.hasOpenWave() ? new OpenWaveText(records, clock).of(open()) : "";
+            openWave = known;
+        }
+        return known.isEmpty() ? null : known;
     }
 
     /** Returns the roll-outs that are halted, or have a target for which a wave will wait; the oldest first. */
     public List<Rollout> open() {
+        List<Rollout> known = open;
+        if (known == null) {
+            known = summaries();
+            open = known;
+        }
+        return known;
+    }
+
+    private List<Rollout> summaries() {
         Map<Long, List<RolloutTarget>> byRollout = new HashMap<>();
         var numbers = new ChangesCache<>(
                 changes -> changes.stream().map(Change::rollout).distinct().toList());

@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.reconciler.report;
 
 import io.revtree.CommitId;
 import io.revtree.internal.commit.graph.CommitObject;
+import io.revtree.internal.workflow.reconciler.due.HaltText;
 import io.revtree.internal.workflow.reconciler.plan.Change;
 import io.revtree.internal.workflow.reconciler.plan.Halt;
 import io.revtree.internal.workflow.reconciler.plan.Holds;
@@ -106,9 +107,10 @@ final class RolloutSummary {
                 causes().stream().limit(NAMED_MAX).toList(),
                 List.copyOf(waves),
                 absentOrTolerated,
-                abbreviated(changes().map(Change::subject)),
-                halt == null ? List.of() : abbreviated(halt.places().stream()),
-                heldByHalt());
+                HaltText.abbreviated(changes().map(Change::subject)),
+                halt == null ? List.of() : HaltText.abbreviated(halt.places().stream()),
+                heldByHalt(),
+                WaveSteps.of(waves, currentWave, records.settings().waveRules().sizes()));
     }
 
     private List<Rollout.Wave> wavesSoFar() {
@@ -167,12 +169,22 @@ final class RolloutSummary {
     }
 
     private @Nullable String reason() {
-        return halt != null ? halt.reason() : isHalted ? "a target that has failed with this change is absent" : null;
+        return halt != null ? halt.reason() : isHalted ? HaltedTargets.ABSENT : null;
     }
 
     /** Returns the targets whose failures have halted the roll-out. */
     private Collection<String> causes() {
-        return halt == null ? absentBlockers : halt.isStop() ? List.of() : halt.targets();
+        if (halt == null || halt.isStop()) {
+            return halt == null ? absentBlockers : List.of();
+        }
+        // The other targets of a failed check may have had the changes of other roll-outs.
+        List<String> own = targets.stream()
+                .filter(target -> halt.targets().contains(target.path())
+                        && target.failedWith().stream().anyMatch(change -> change.rollout() == rollout.number()))
+                .map(RolloutTarget::path)
+                .sorted()
+                .toList();
+        return own.isEmpty() ? halt.targets() : own;
     }
 
     /** Returns the changes of the roll-out. A halt may outlast all its targets, and then has them itself. */
@@ -198,20 +210,8 @@ final class RolloutSummary {
                         .count();
     }
 
-    /** Returns the first few of some names in their order, and the number of the others. */
-    static List<String> abbreviated(Stream<String> names) {
-        List<String> all = names.distinct().sorted().toList();
-        return all.size() <= NAMED_MAX
-                ? all
-                : Stream.concat(all.stream().limit(NAMED_MAX - 1), Stream.of((all.size() - NAMED_MAX + 1) + " more"))
-                        .toList();
-    }
-
     /** Returns a ring as it is shown; null if it is unset. */
     private static @Nullable String ring(String text) {
-        if (text.codePointCount(0, text.length()) > RING_CHARS_MAX) {
-            return text.substring(0, text.offsetByCodePoints(0, RING_CHARS_MAX)) + "…";
-        }
-        return text.isEmpty() ? null : text;
+        return text.isEmpty() ? null : HaltText.shortened(text, RING_CHARS_MAX);
     }
 }

@@ -8,9 +8,11 @@ import io.revtree.internal.workflow.reconciler.settings.OptionList;
 import io.revtree.internal.workflow.reconciler.state.TargetState;
 import io.revtree.internal.workflow.reconciler.stored.LedgerRecords;
 import io.revtree.status.ReconcilerStatus;
+import io.revtree.status.RolloutHalt;
 import io.revtree.status.Rollouts;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The status of a reconciler as a whole, as {@code revtree status} shows it. Thread-safe. */
@@ -35,8 +37,13 @@ public final class StatusReport {
      *
      * @param instance the living holder of the lease; null for none
      * @param writeProblem why this process cannot write to the store, which may also be why there is no instance; null if it can
+     * @param halts the explanations of the halts
      */
-    public ReconcilerStatus of(@Nullable String instance, @Nullable Instant lastSeen, @Nullable String writeProblem) {
+    public ReconcilerStatus of(
+            @Nullable String instance,
+            @Nullable Instant lastSeen,
+            @Nullable String writeProblem,
+            List<RolloutHalt> halts) {
         LedgerView.Totals totals = view.totals();
         Details more = details();
         String options =
@@ -63,10 +70,35 @@ public final class StatusReport {
                 instance,
                 lastSeen,
                 problem(instance == null && !totals.due().isEmpty() ? writeProblem : null),
-                more.rollouts,
+                more.rollouts == null ? null : with(halts, more.rollouts),
                 records.hasAgents() ? more.awaitingAgent : null,
                 more.absent,
                 visible.isAll() && !options.isEmpty() ? options : null);
+    }
+
+    private static Rollouts with(List<RolloutHalt> halts, Rollouts rest) {
+        return new Rollouts(
+                rest.policy(),
+                rest.held(),
+                rest.queued(),
+                rest.oldestHeld(),
+                halts.isEmpty()
+                        ? rest.halted()
+                        : halts.stream().map(StatusReport::sentence).collect(Collectors.joining("; ")),
+                rest.windowOpens(),
+                rest.open(),
+                rest.unproved(),
+                rest.soakSeconds(),
+                halts,
+                rest.openWave());
+    }
+
+    private static String sentence(RolloutHalt halt) {
+        return "halted " + halt.title()
+                + halt.remedies().stream()
+                        .limit(1)
+                        .map(remedy -> "; " + remedy.purpose() + ": revtree " + remedy.command())
+                        .collect(Collectors.joining());
     }
 
     private Details details() {

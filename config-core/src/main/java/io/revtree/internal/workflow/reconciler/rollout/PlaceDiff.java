@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If {@code ports/p1} and {@code ports/p2} both get {@code mtu=9000}, there are two changes in the place {@code ports.mtu}. One of the kind
  * {@code FIELD} stands for the value, wherever it is set. One of the kind {@code ELEMENTS} stands for these two edits with their keys.
  */
-final class PlaceDiff {
+public final class PlaceDiff {
 
     /** The limit on the values of one place that are changes of their own. Its change of the kind {@code ELEMENTS} covers all values. */
     private static final int VALUES_MAX = 32;
@@ -47,7 +47,7 @@ final class PlaceDiff {
     private final Map<String, Long> elements = new HashMap<>();
 
     /** Compares two deep reads of a node. The first is null for a node that did not exist. */
-    PlaceDiff(NodeType type, @Nullable Message from, Message to) {
+    public PlaceDiff(NodeType type, @Nullable Message from, Message to) {
         compareFields(type, "", "", from == null ? to.getDefaultInstanceForType() : from, to);
     }
 
@@ -56,7 +56,7 @@ final class PlaceDiff {
         return Change.of(Change.Kind.FIELD, OTHER_PLACES, OTHER_PLACES, text(digest));
     }
 
-    List<Change> changes() {
+    public List<Change> changes() {
         List<Change> changes = new ArrayList<>();
         values.forEach((place, texts) -> {
             texts.stream()

@@ -97,7 +97,8 @@ public final class OptionList {
         }
     }
 
-    private static String quoted(String text) {
+    /** Returns a word as a POSIX shell needs it. */
+    public static String quoted(String text) {
         return UNQUOTED.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The record of a target's last call that has ended, with the state of its last successful one. Immutable. */
@@ -95,6 +96,14 @@ public final class CallResult {
     /** Returns the reads of the last successful call. */
     public List<ReadResult> appliedReads() {
         return hasFailed() ? decode(appliedRows()) : input().reads();
+    }
+
+    /** Returns the reads of this call and of the last successful one. A call that fails early has not come to the read that made it due. */
+    public List<Read> knownReads() {
+        return Stream.concat(input().reads().stream(), appliedReads().stream())
+                .map(ReadResult::read)
+                .distinct()
+                .toList();
     }
 
     private List<ReadDigest> appliedRows() {

@@ -1,0 +1,71 @@
+package io.revtree.reconciler.differential;
+
+import io.revtree.ledger.LedgerProtos.Alarm;
+import io.revtree.ledger.LedgerProtos.Header;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The part of an answer that both builds must agree on. Release 0.5 does not explain halts and waits, and has one alarm for each halt. */
+final class ComparedAnswers {
+
+    private static final Set<String> OMITTED_MEMBERS =
+            Set.of("Rollouts.halts", "Rollouts.openWave", "Rollout.steps", "Rollout.causes");
+    private static final Pattern HALT =
+            Pattern.compile("halted roll-out.*|roll-out \\d+ .* is halted in wave .*", Pattern.DOTALL);
+    private static final Pattern WAIT = Pattern.compile("(waits for (its wave|the window|the end of a halt)).*");
+    private static final Pattern REFUSED_PASS = Pattern.compile("(?<=has not begun |has no roll-out ).*");
+    private static final Pattern FURTHER_CONDITION = Pattern.compile("halt \\d+ \\d+");
+
+    private ComparedAnswers() {}
+
+    static @Nullable Object of(@Nullable Object answer) {
+        if (answer instanceof List<?> list) {
+            return list.stream()
+                    .filter(ComparedAnswers::isCompared)
+                    .map(ComparedAnswers::of)
+                    .toList();
+        } else if (answer instanceof String text) {
+            return HALT.matcher(text).matches()
+                    ? "a halt"
+                    : REFUSED_PASS.matcher(WAIT.matcher(text).replaceAll("$1")).replaceAll("…");
+        } else if (answer instanceof Header header) {
+            List<String> raised = header.getRaisedList().stream()
+                    .filter(ComparedAnswers::isCompared)
+                    .toList();
+            return header.toBuilder().clearRaised().addAllRaised(raised).build();
+        } else if (answer instanceof Alarm alarm) {
+            return alarm.toBuilder().clearTime().clearPrevious().build();
+        }
+        return answer instanceof Record record
+                        && record.getClass().getPackageName().equals("io.revtree.status")
+                ? members(record)
+                : answer;
+    }
+
+    /** The conditions in the header show that each halt has had an alarm. */
+    static boolean isCompared(@Nullable Object element) {
+        return element instanceof Alarm alarm
+                ? !alarm.getCondition().startsWith("halt ")
+                : !(element instanceof String text
+                        && FURTHER_CONDITION.matcher(text).matches());
+    }
+
+    private static String members(Record record) {
+        String type = record.getClass().getSimpleName();
+        List<String> members = new ArrayList<>();
+        for (RecordComponent member : record.getClass().getRecordComponents()) {
+            if (!OMITTED_MEMBERS.contains(type + "." + member.getName())) {
+                try {
+                    members.add(member.getName() + "=" + of(member.getAccessor().invoke(record)));
+                } catch (ReflectiveOperationException e) {
+                    throw new AssertionError(e);
+                }
+            }
+        }
+        return type + members;
+    }
+}
