@@ -185,6 +185,9 @@ class ReconcileOptionsTest extends ReconciledLab {
         refused("push /switches/* --waves 1 --window 02:00-04:00 -- true", 2, "--window: ", "a time zone");
         refused("push /switches/* --waves 1 --wave-by profil -- true", 1, "profile");
         refused("push /switches/* --waves 1 --wave-by password -- true", 1, "not a secret");
+        refused("push /switches/* --canary-per profile -- true", 2, "need --waves");
+        refused("push /switches/* --waves 1 --canary-per profil -- true", 1, "profile");
+        refused("push /switches/* --waves 1 --canary-per password -- true", 1, "not a secret");
         assertThat(root.reconcilers().list()).isEmpty();
     }
 
@@ -195,8 +198,8 @@ class ReconcileOptionsTest extends ReconciledLab {
             first.awaitPrinted("Targets whose vlan is 0 go last");
             first.awaitPrinted("started");
         }
-        try (RunningCommand second = start("/profiles/*", "true", "--waves", "1")) {
-            second.awaitPrinted("DROPS --wave-by vlan. They were: --waves 1 --wave-by vlan");
+        try (RunningCommand second = start("/profiles/*", "true", "--waves", "1", "--canary-per", "vlan")) {
+            second.awaitPrinted("DROPS --wave-by vlan, adds --canary-per vlan. They were: --waves 1 --wave-by vlan");
             second.awaitPrinted("started");
         }
     }

@@ -350,6 +350,18 @@ public final class Reconciler implements AutoCloseable {
         }
 
         /**
+         * Gives each kind of target a canary of its own. A wave has at most one target of each kind on which its change has not passed.
+         *
+         * @param field the {@linkplain io.revtree.FieldPath path} of a number, a text, an enum value or a list of them within a target. Each
+         *     effective value or element is a kind
+         * @return this builder
+         */
+        public Builder<M> canaryPer(String field) {
+            policy = policy.withCanaryPer(field);
+            return this;
+        }
+
+        /**
          * Sets the time for which a wave waits after its targets are applied.
          *
          * @param time zero by default

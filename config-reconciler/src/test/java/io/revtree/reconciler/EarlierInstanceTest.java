@@ -89,6 +89,34 @@ class EarlierInstanceTest extends Campuses {
     }
 
     @Test
+    void itStopsAtACanaryForEachKindAndWorksAgainWithoutIt() throws Exception {
+        ConfigRoot root = create(2);
+        start(push(root).waves("1"), target -> {}).close();
+        EarlierLibrary earlier = closing(new EarlierLibrary("0.5"));
+        Object old = closing((AutoCloseable) earlier.callStatic("ConfigRoot", "load", store));
+        AtomicInteger oldCalls = new AtomicInteger();
+        Object instance = start(earlier, old, oldCalls);
+        arrived(root);
+        oldCalls.set(0);
+
+        start(push(root).waves("1").canaryPer("vlan"), target -> {}).close();
+        setVlan(root, "s0", 2);
+        await(() -> earlier.call(instance, "problem").toString().contains("requires canary_kinds"));
+        earlier.call(instance, "close");
+        earlier.pruneAndCollect(old, Duration.ZERO);
+
+        assertThatThrownBy(() -> start(earlier, old, oldCalls)).hasMessageContaining("requires canary_kinds");
+        assertThat(oldCalls).hasValue(0);
+        assertThat(root.verify().faults()).isEmpty();
+
+        start(push(root).waves("1"), target -> {}).close();
+        start(earlier, old, oldCalls);
+        setVlan(root, "s1", 3);
+        arrived(root);
+        assertThat(oldCalls).hasPositiveValue();
+    }
+
+    @Test
     void itMakesNoCallWithoutKnowingTheIdentity() throws Exception {
         ConfigRoot root = create(1);
         start(push(root).identity("vlan"), target -> {}).close();

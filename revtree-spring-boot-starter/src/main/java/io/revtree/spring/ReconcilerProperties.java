@@ -35,6 +35,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param window hours in which calls begin, such as Sat 02:00-04:00 Europe/Lisbon; by default all
  * @param excuseAbsent whether confirmations, waits and the order of wave-by leave absent targets out
  * @param identity the field by which the method finds a device, so that replacing its node is a move; "none" removes it
+ * @param canaryPer field whose values, or whose elements, each get a canary of their own
  */
 public record ReconcilerProperties(
         @DefaultValue("true") boolean enabled,
@@ -57,7 +58,80 @@ public record ReconcilerProperties(
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration waveTimeout,
         @Nullable String window,
         @DefaultValue("false") boolean excuseAbsent,
-        @Nullable String identity) {
+        @Nullable String identity,
+        @Nullable String canaryPer) {
+
+    /**
+     * Creates properties without a canary for each kind.
+     *
+     * @param enabled see {@link #enabled()}
+     * @param branch see {@link #branch()}
+     * @param instance see {@link #instance()}
+     * @param concurrency see {@link #concurrency()}
+     * @param timeout see {@link #timeout()}
+     * @param backoff see {@link #backoff()}
+     * @param callsPerSecond see {@link #callsPerSecond()}
+     * @param pauseAfterFailures see {@link #pauseAfterFailures()}
+     * @param allowMassRemoval see {@link #allowMassRemoval()}
+     * @param sealed see {@link #sealed()}
+     * @param collectGarbage see {@link #collectGarbage()}
+     * @param drift see {@link #drift()}
+     * @param waves see {@link #waves()}
+     * @param waveBy see {@link #waveBy()}
+     * @param soak see {@link #soak()}
+     * @param check see {@link #check()}
+     * @param tolerate see {@link #tolerate()}
+     * @param waveTimeout see {@link #waveTimeout()}
+     * @param window see {@link #window()}
+     * @param excuseAbsent see {@link #excuseAbsent()}
+     * @param identity see {@link #identity()}
+     */
+    public ReconcilerProperties(
+            boolean enabled,
+            @Nullable String branch,
+            @Nullable String instance,
+            @Nullable Integer concurrency,
+            @Nullable Duration timeout,
+            @Nullable Backoff backoff,
+            @Nullable Double callsPerSecond,
+            @Nullable Long pauseAfterFailures,
+            boolean allowMassRemoval,
+            boolean sealed,
+            boolean collectGarbage,
+            @Nullable Drift drift,
+            @Nullable List<String> waves,
+            @Nullable String waveBy,
+            @Nullable Duration soak,
+            @Nullable String check,
+            @Nullable Long tolerate,
+            @Nullable Duration waveTimeout,
+            @Nullable String window,
+            boolean excuseAbsent,
+            @Nullable String identity) {
+        this(
+                enabled,
+                branch,
+                instance,
+                concurrency,
+                timeout,
+                backoff,
+                callsPerSecond,
+                pauseAfterFailures,
+                allowMassRemoval,
+                sealed,
+                collectGarbage,
+                drift,
+                waves,
+                waveBy,
+                soak,
+                check,
+                tolerate,
+                waveTimeout,
+                window,
+                excuseAbsent,
+                identity,
+                null);
+    }
 
     /**
      * Creates properties that excuse no absent target, and name no identity.
@@ -228,6 +302,7 @@ public record ReconcilerProperties(
         Optional.ofNullable(pauseAfterFailures).ifPresent(builder::pauseAfterFailures);
         Optional.ofNullable(waves).ifPresent(sizes -> builder.waves(String.join(",", sizes)));
         Optional.ofNullable(waveBy).ifPresent(builder::waveBy);
+        Optional.ofNullable(canaryPer).ifPresent(builder::canaryPer);
         Optional.ofNullable(soak).ifPresent(builder::soak);
         Optional.ofNullable(tolerate).ifPresent(builder::tolerate);
         Optional.ofNullable(waveTimeout).ifPresent(builder::waveTimeout);

@@ -154,6 +154,7 @@ class ConfigReconcilerTest {
         ApplicationContextRunner staged = pushing.withPropertyValues(Stream.of(
                         "waves=1,100%",
                         "wave-by=vlan",
+                        "canary-per=vlan",
                         "soak=1ms",
                         "check=healthy",
                         "tolerate=3",
@@ -172,7 +173,8 @@ class ConfigReconcilerTest {
             until(() -> rollouts.call().halted() != null);
 
             assertThat(rollouts.call().open().get(0).error()).isEqualTo("[/devices/b] is down");
-            assertThat(rollouts.call().policy()).contains("1,100%", "--tolerate 3 --wave-timeout 1m30s --window");
+            assertThat(rollouts.call().policy())
+                    .contains("1,100%", "--canary-per vlan", "--tolerate 3 --wave-timeout 1m30s --window");
         });
     }
 

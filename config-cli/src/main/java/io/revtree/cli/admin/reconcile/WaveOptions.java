@@ -31,6 +31,13 @@ final class WaveOptions {
     private @Nullable String field;
 
     @Option(
+            names = "--canary-per",
+            paramLabel = "FIELD",
+            description =
+                    "Try each change on one target with each value of this field, or each element of this list, before the others with that value get it.")
+    private @Nullable String kindField;
+
+    @Option(
             names = "--soak",
             paramLabel = "TIME",
             converter = Soak.class,
@@ -72,12 +79,14 @@ final class WaveOptions {
      */
     void applyTo(Reconciler.Builder<Message> builder, Map<String, String> environment) {
         if ((sizes == null || sizes.strip().equalsIgnoreCase("none"))
-                && Stream.of(field, soak, check, tolerance, timeout, window).anyMatch(Objects::nonNull)) {
+                && Stream.of(field, kindField, soak, check, tolerance, timeout, window)
+                        .anyMatch(Objects::nonNull)) {
             throw new UsageFault(
                     "the options of a roll-out need --waves, such as --waves 1,10%,100%, or --waves 100% for a single wave");
         }
         set("--waves", sizes, builder::waves);
         set("--wave-by", field, builder::waveBy);
+        set("--canary-per", kindField, builder::canaryPer);
         set("--soak", soak, builder::soak);
         set("--tolerate", tolerance, builder::tolerate);
         set("--wave-timeout", timeout, builder::waveTimeout);

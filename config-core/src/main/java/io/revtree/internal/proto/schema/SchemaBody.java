@@ -28,6 +28,9 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** The same for waves that follow changes, which release 0.4 would pass by. */
     public static final String WAVES = "waves";
 
+    /** The same for waves with a canary for each kind, which release 0.5 would call together. */
+    public static final String CANARY_KINDS = "canary_kinds";
+
     /** The same for a reconciler that the servers run for agents. */
     public static final String AGENTS = "agents";
 
@@ -75,7 +78,8 @@ public record SchemaBody(String root, byte[] files, List<String> required) {
     /** Returns the body with the features that follow from its types. */
     SchemaBody ofTypes() {
         return requiring(required.stream()
-                .filter(feature -> !List.of(ROLLOUTS, WAVES, AGENTS, DISPUTES, IDENTITY, NATIVE, REQUIRED_APPROVERS)
+                .filter(feature -> !List.of(
+                                ROLLOUTS, WAVES, CANARY_KINDS, AGENTS, DISPUTES, IDENTITY, NATIVE, REQUIRED_APPROVERS)
                         .contains(feature))
                 .toList());
     }

@@ -29,7 +29,7 @@ public final class Alarms {
     private static final long REMINDER_MICROS = TimeUnit.HOURS.toMicros(1);
 
     // The stored names of conditions. A brake has the name of its PauseState.Reason.
-    private static final String RING_PROBLEM = "order";
+    private static final String FIELD_PROBLEM = "order";
     private static final String DISPUTED = "disputed";
     private static final String HALT = "halt ";
 
@@ -105,9 +105,10 @@ public final class Alarms {
     }
 
     private void raiseHalts() {
-        if (records.changeSearch().hasRingProblem()) {
-            String reason = "no wave opens, because the field of --wave-by cannot order the targets";
-            raiseOnce(RING_PROBLEM, () -> new AlarmLog.Content(false, reason, ByteString.EMPTY, 0, List.of()));
+        if (records.changeSearch().hasFieldProblem()) {
+            String reason = "no wave opens, because the field of "
+                    + records.changeSearch().failingOption();
+            raiseOnce(FIELD_PROBLEM, () -> new AlarmLog.Content(false, reason, ByteString.EMPTY, 0, List.of()));
         }
         if (records.rolloutTables().hasEditedHalts()) {
             records.rollouts().halts().forEach(this::raiseHalt);

@@ -59,7 +59,7 @@ public final class WaveField {
     /** Returns the ring of a target. A removed one has that of its applied state, if the records are given. */
     public Ring of(String path, @Nullable LedgerRecords records) {
         try {
-            Message node = field == null ? null : node(path, records);
+            Message node = field == null ? null : node(state, path, records);
             return field == null || node == null
                     ? Ring.UNSET
                     : valueAt(NestedValue.of(types, node).at(field));
@@ -80,7 +80,8 @@ public final class WaveField {
                 place.text());
     }
 
-    private @Nullable Message node(String path, @Nullable LedgerRecords records) {
+    /** Returns the own fields of a target, or else those of its applied state if the records are given; null if neither can be read. */
+    static @Nullable Message node(CommitState state, String path, @Nullable LedgerRecords records) {
         if (state.has(path)) {
             return state.unlessDamaged(() -> Optional.of(state.tree().readOwn(path)), Optional.<Message>empty())
                     .orElse(null);

@@ -130,18 +130,26 @@ public record TargetPattern(PathPattern pattern) {
     }
 
     /**
+     * Returns the place of a field in each type of the targets.
+     *
+     * @throws InvalidPathException if a type lacks it
+     */
+    public List<NestedValue> places(FieldPath field, TreeSchema schema) {
+        return Tree.types(schema.root(), pattern()).stream()
+                .map(type -> NestedValue.of(ValueTypes.of(schema), DynamicMessage.getDefaultInstance(type))
+                        .refusingChildren(field)
+                        .at(field))
+                .toList();
+    }
+
+    /**
      * Returns the place of a single value in each type of the targets.
      *
      * @param purpose completes "cannot" in the message
      * @throws InvalidPathException if a type lacks it, or has a secret or several values there
      */
     public List<NestedValue> scalars(String name, TreeSchema schema, String purpose) {
-        FieldPath field = FieldPath.parse(name);
-        List<NestedValue> places = Tree.types(schema.root(), pattern()).stream()
-                .map(type -> NestedValue.of(ValueTypes.of(schema), DynamicMessage.getDefaultInstance(type))
-                        .refusingChildren(field)
-                        .at(field))
-                .toList();
+        List<NestedValue> places = places(FieldPath.parse(name), schema);
         if (places.stream()
                 .anyMatch(place ->
                         place.isSecret() || place.isWholeList() || (place.messageType() != null && !place.isFree()))) {

@@ -2,6 +2,7 @@ package io.revtree.internal.workflow.reconciler.ledger;
 
 import io.revtree.internal.workflow.reconciler.device.IdentityField;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.due.KindField;
 import io.revtree.internal.workflow.reconciler.due.WaveField;
 import io.revtree.internal.workflow.reconciler.edit.CopiedLedger;
 import io.revtree.internal.workflow.reconciler.input.TargetPattern;
@@ -29,6 +30,7 @@ record LedgerRegistration(Ledger ledger) {
         if (options.hasIdentity()) {
             IdentityField.check(options.identity(), pattern, head.nextSchema());
         }
+        var unused = new KindField(waves.canaryPer(), pattern, head);
         if (CallWindow.parse(waves.window()).looksEmpty()) {
             LOG.warn(
                     "The window '{}' ends when it begins, so it is OPEN for 24 hours. To allow no calls, use revtree pause",

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -67,7 +68,8 @@ final class Halts {
      * Halts for the failures of the last wave that cannot be tolerated.
      *
      * <p>With {@code --tolerate 2}, the third failure with a change halts it. So does the first one, if no other target has succeeded with that
-     * change or is still trying: otherwise a bad value would break three canaries in turn.
+     * change or is still trying: otherwise a bad value would break three canaries in turn. With {@code --canary-per}, the success must be
+     * in the same kind.
      */
     private void judge(List<String> newlyFailed) {
         grouping.tallyFailures(newlyFailed);
@@ -82,10 +84,10 @@ final class Halts {
         if (ofLastWave.isEmpty()) {
             return;
         }
-        Map<PendingChangeGroup, Long> failures = count(tolerated.stream().map(RolloutTarget::failedWith));
-        Map<PendingChangeGroup, Long> pending = count(all.stream().map(RolloutTarget::changes));
+        Map<PendingChangeGroup, Long> failures = count(tolerated.stream(), RolloutTarget::failedWith);
+        Map<PendingChangeGroup, Long> pending = count(all.stream(), RolloutTarget::changes);
         Map<PendingChangeGroup, Long> successes =
-                count(all.stream().filter(RolloutTarget::isInWave).map(RolloutTarget::tried));
+                count(all.stream().filter(RolloutTarget::isInWave), RolloutTarget::tried);
         state.passed().counts().forEach((group, count) -> successes.merge(group, count, Long::sum));
         Predicate<PendingChangeGroup> maySucceed = group -> successes.getOrDefault(group, 0L) > 0;
         ToLongFunction<RolloutTarget> failedAlike = target -> PendingChangeGroup.allOf(target.failedWith()).stream()
@@ -95,7 +97,7 @@ final class Halts {
 
         Map<Set<String>, List<RolloutTarget>> halting = new LinkedHashMap<>();
         for (RolloutTarget target : ofLastWave) {
-            Set<PendingChangeGroup> groups = PendingChangeGroup.allOf(target.failedWith());
+            Set<PendingChangeGroup> groups = PendingChangeGroup.allOf(target.failedWith(), target.kinds());
             if (failedAlike.applyAsLong(target) > rules.tolerance()
                     || groups.stream().noneMatch(maySucceed)
                     || groups.stream()
@@ -122,10 +124,11 @@ final class Halts {
                         + (cause == Halt.Cause.TIMED_OUT ? " or took more than " + rules.timeout() : "");
     }
 
-    private static Map<PendingChangeGroup, Long> count(Stream<List<Change>> ofTargets) {
+    private static Map<PendingChangeGroup, Long> count(
+            Stream<RolloutTarget> targets, Function<RolloutTarget, List<Change>> changes) {
         Map<PendingChangeGroup, Long> counts = new HashMap<>();
-        ofTargets.forEach(
-                changes -> PendingChangeGroup.allOf(changes).forEach(group -> counts.merge(group, 1L, Long::sum)));
+        targets.forEach(target -> PendingChangeGroup.allOf(changes.apply(target), target.sentKinds())
+                .forEach(group -> counts.merge(group, 1L, Long::sum)));
         return counts;
     }
 

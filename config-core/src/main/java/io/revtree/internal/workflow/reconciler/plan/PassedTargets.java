@@ -19,8 +19,8 @@ public final class PassedTargets {
     /** The targets that have passed with the same groups, which share one row. A target is in at most one cohort. */
     public record Cohort(Set<PendingChangeGroup> groups, List<String> targets) {}
 
-    /** The changes with which a target has passed, and those of them that {@linkplain RolloutTarget#provenByPass count for all targets}. */
-    record Pass(List<Change> sent, List<Change> proven) {}
+    /** The changes with which a target has passed, those of them that {@linkplain RolloutTarget#provenByPass count for all targets}, and its kinds. */
+    record Pass(List<Change> sent, List<Change> proven, List<Long> kinds) {}
 
     /** The cohorts by the sums of the ids of their groups. */
     private final Map<Long, Cohort> cohorts;
@@ -33,10 +33,11 @@ public final class PassedTargets {
         return cohorts.isEmpty();
     }
 
-    /** Returns the numbers of targets by group. */
+    /** Returns the numbers of targets by group. A group without a pass has no entry, and a part in a kind counts only its first target. */
     public Map<PendingChangeGroup, Long> counts() {
         Map<PendingChangeGroup, Long> counts = new HashMap<>();
-        cohorts.values()
+        cohorts.values().stream()
+                .filter(cohort -> !cohort.targets.isEmpty())
                 .forEach(cohort ->
                         cohort.groups.forEach(group -> counts.merge(group, (long) cohort.targets.size(), Long::sum)));
         return counts;
@@ -69,6 +70,7 @@ public final class PassedTargets {
 
         // 2. Put each passing target into the cohort of its new and its earlier groups.
         var counted = new ChangesCache<>(changes -> countedGroups(changes, pending));
+        Set<PendingChangeGroup> known = new HashSet<>(counts().keySet());
         passes.forEach((target, pass) -> {
             Set<PendingChangeGroup> groups = counted.apply(pass.proven);
             if (!pass.proven.equals(pass.sent)) {
@@ -76,6 +78,14 @@ public final class PassedTargets {
                 counted.apply(pass.sent).stream()
                         .map(PendingChangeGroup.recoveryOf(pass.sent))
                         .filter(pending::contains)
+                        .forEach(groups::add);
+            }
+            if (!pass.kinds.isEmpty()) {
+                // One pass proves a kind. Noting it only once keeps the other targets in common cohorts.
+                groups = new HashSet<>(groups);
+                partsInKinds(pass, counted)
+                        .filter(pending::contains)
+                        .filter(known::add)
                         .forEach(groups::add);
             }
             if (earlier.containsKey(target)) {
@@ -96,6 +106,16 @@ public final class PassedTargets {
                 .filter(sum -> !kept.containsKey(sum))
                 .forEach(cohorts::remove);
         cohorts.putAll(kept);
+    }
+
+    private static Stream<PendingChangeGroup> partsInKinds(Pass pass, ChangesCache<Set<PendingChangeGroup>> counted) {
+        Stream<PendingChangeGroup> proven = PendingChangeGroup.inKinds(counted.apply(pass.proven), pass.kinds).stream();
+        return pass.proven.equals(pass.sent)
+                ? proven
+                : Stream.concat(
+                        proven,
+                        PendingChangeGroup.inKinds(counted.apply(pass.sent), pass.kinds).stream()
+                                .map(PendingChangeGroup.recoveryOf(pass.sent)));
     }
 
     /** Each new change begins in the roll-out 0, so a pass there must not count: it would spare later changes their canary. */

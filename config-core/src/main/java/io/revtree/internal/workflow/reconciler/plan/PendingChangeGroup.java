@@ -1,7 +1,9 @@
 package io.revtree.internal.workflow.reconciler.plan;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +95,22 @@ public record PendingChangeGroup(long id) {
             }
         }
         return groups;
+    }
+
+    /** Returns all groups of some changes, and their parts in some kinds. */
+    static Set<PendingChangeGroup> allOf(Collection<Change> changes, List<Long> kinds) {
+        Set<PendingChangeGroup> groups = allOf(changes);
+        groups.addAll(inKinds(groups, kinds));
+        return groups;
+    }
+
+    /** Returns the <em>parts</em> of some groups in some kinds of {@code --canary-per}. Each part is a group of its own; see {@link KindRoom}. */
+    static List<PendingChangeGroup> inKinds(Collection<PendingChangeGroup> groups, List<Long> kinds) {
+        List<PendingChangeGroup> parts = new ArrayList<>(groups.size() * kinds.size());
+        for (long kind : kinds) {
+            groups.forEach(group -> parts.add(new PendingChangeGroup(StableHash.of(group.id + kind))));
+        }
+        return parts;
     }
 
     /**

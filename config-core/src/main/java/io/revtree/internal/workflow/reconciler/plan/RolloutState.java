@@ -147,7 +147,7 @@ public final class RolloutState {
         return passed;
     }
 
-    /** Returns the groups of all changes that still need a wave, and the recovery groups of the failed targets. */
+    /** Returns the groups of all changes that still need a wave, their parts in the kinds, and the recovery groups of the failed targets. */
     Set<PendingChangeGroup> pendingGroups() {
         Set<PendingChangeGroup> groups = new HashSet<>();
         ChangesCache.forEachRun(
@@ -160,6 +160,18 @@ public final class RolloutState {
                 (changes, count) -> PendingChangeGroup.allOf(changes).stream()
                         .map(PendingChangeGroup.recoveryOf(changes))
                         .forEach(groups::add));
+        var allGroups = new ChangesCache<>(PendingChangeGroup::allOf);
+        for (RolloutTarget target : needingWave()) {
+            if (!target.kinds().isEmpty()) {
+                var parts = PendingChangeGroup.inKinds(allGroups.apply(target.changes()), target.kinds());
+                groups.addAll(parts);
+                if (target.failure() != null) {
+                    parts.stream()
+                            .map(PendingChangeGroup.recoveryOf(target.changes()))
+                            .forEach(groups::add);
+                }
+            }
+        }
         return groups;
     }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure null unless a call has ended without a pass
  * @param queuePosition the number of the last wave that it entered, or else of the last wave when it began to wait. The lowest goes first
+ * @param sentKinds the kinds that it had in the call that awaits its verdict, for which alone a pass counts; without such a call, its present ones
  */
 public record RolloutTarget(
         String path,
@@ -29,7 +30,12 @@ public record RolloutTarget(
         WaveStage stage,
         @Nullable Failure failure,
         Presence presence,
-        long queuePosition) {
+        long queuePosition,
+        List<Long> sentKinds) {
+
+    public RolloutTarget {
+        sentKinds = stage.sent().isEmpty() ? pending.kinds() : sentKinds;
+    }
 
     public List<Change> changes() {
         return pending.changes();
@@ -37,6 +43,10 @@ public record RolloutTarget(
 
     public Ring ring() {
         return pending.ring();
+    }
+
+    public List<Long> kinds() {
+        return pending.kinds();
     }
 
     public boolean isInWave() {
@@ -178,23 +188,23 @@ public record RolloutTarget(
     }
 
     RolloutTarget with(PendingChanges other) {
-        return new RolloutTarget(path, other, stage, failure, presence, queuePosition);
+        return new RolloutTarget(path, other, stage, failure, presence, queuePosition, sentKinds);
     }
 
     RolloutTarget with(Presence other) {
-        return new RolloutTarget(path, pending, stage, failure, other, queuePosition);
+        return new RolloutTarget(path, pending, stage, failure, other, queuePosition, sentKinds);
     }
 
     RolloutTarget withFailure(@Nullable Failure other) {
-        return new RolloutTarget(path, pending, stage, other, presence, queuePosition);
+        return new RolloutTarget(path, pending, stage, other, presence, queuePosition, sentKinds);
     }
 
     RolloutTarget at(WaveStage other) {
-        return new RolloutTarget(path, pending, other, failure, presence, queuePosition);
+        return new RolloutTarget(path, pending, other, failure, presence, queuePosition, sentKinds);
     }
 
     /** Returns the target as a member of the wave with a number. */
     public RolloutTarget inWave(long number, WaveStage.InWave other) {
-        return new RolloutTarget(path, pending, other, failure, presence, number);
+        return new RolloutTarget(path, pending, other, failure, presence, number, sentKinds);
     }
 }

@@ -63,7 +63,7 @@ final class StageTransitions {
 
     /** Returns the state of a target before its first change. */
     static RolloutTarget initial(String path, long wave) {
-        return new RolloutTarget(path, PendingChanges.NONE, HELD, null, Presence.PRESENT, wave);
+        return new RolloutTarget(path, PendingChanges.NONE, HELD, null, Presence.PRESENT, wave, List.of());
     }
 
     /** Returns the consequences of an event, given the number of the open or last wave. */
@@ -164,7 +164,12 @@ final class StageTransitions {
         PendingChanges pending = target.pending();
         Failure failure = target.failure();
         return target.with(new PendingChanges(
-                        edited.apply(pending.changes()), pending.ring(), pending.move(), since, pending.inputs()))
+                        edited.apply(pending.changes()),
+                        pending.ring(),
+                        pending.kinds(),
+                        pending.move(),
+                        since,
+                        pending.inputs()))
                 .at(target.stage().withSent(edited.apply(target.stage().sent())))
                 .withFailure(failure == null ? null : failure.with(edited.apply(failure.changes())));
     }
@@ -235,8 +240,9 @@ final class StageTransitions {
 
     /** A member needs another call. It may have that in this wave if the call brings the same changes, or fewer. */
     private RolloutTarget memberNeedsCall() {
-        if (!old.hasOnly(stage.sent())) {
-            // A further change needs a wave of its own. An applied member can still pass this wave first, but a failing
+        if (!old.hasOnly(stage.sent()) || !old.kinds().equals(old.sentKinds())) {
+            // A further change, or another kind, needs a wave of its own. An applied member can still pass this wave
+            // first, but a failing
             // one cannot.
             return stage instanceof Called ? interrupted(old) : old;
         }
@@ -336,7 +342,12 @@ final class StageTransitions {
                 .filter(change -> !done.contains(change.id()))
                 .toList();
         PendingChanges rest = new PendingChanges(
-                left, old.ring(), old.pending().move(), old.pending().since(), /* inputs= */ ByteString.EMPTY);
+                left,
+                old.ring(),
+                old.kinds(),
+                old.pending().move(),
+                old.pending().since(),
+                /* inputs= */ ByteString.EMPTY);
         return new Transition(old.with(rest).at(HELD).withFailure(null), Effect.RECORD_PASS, passed);
     }
 

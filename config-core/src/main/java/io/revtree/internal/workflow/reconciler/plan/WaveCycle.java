@@ -97,7 +97,10 @@ public final class WaveCycle {
         Map<String, PassedTargets.Pass> passes = new LinkedHashMap<>();
         members.forEach(member -> passes.put(
                 member.path(),
-                new PassedTargets.Pass(member.stage().sent(), isRescued(member) ? List.of() : member.provenByPass())));
+                new PassedTargets.Pass(
+                        member.stage().sent(),
+                        isRescued(member) ? List.of() : member.provenByPass(),
+                        member.sentKinds())));
         grouping.tally(members, true);
         members.forEach(member -> state.apply(member.path(), OfWave.PASSED, onPass));
         state.passed().update(passes, state.pendingGroups());
@@ -124,7 +127,7 @@ public final class WaveCycle {
                     .filter(change -> change.rollout() == rollout)
                     .toList();
             if (!own.isEmpty() && (target.isInWave() || target.isBlocker())) {
-                passes.put(target.path(), new PassedTargets.Pass(own, own));
+                passes.put(target.path(), new PassedTargets.Pass(own, own, target.sentKinds()));
                 if (target.isInWave()) {
                     members.add(target);
                 }

@@ -11,12 +11,13 @@ import java.util.function.UnaryOperator;
 
 /**
  * The number of further targets that each {@link PendingChangeGroup} may have in the wave that is being chosen. A group has no limit if its
- * next wave is its last one. Not thread-safe.
+ * next wave is its last one. The limit of the {@link KindRoom} holds too. Not thread-safe.
  */
 final class WaveRoom {
 
     private final Map<PendingChangeGroup, Long> passed;
     private final WaveSizes sizes;
+    private final KindRoom kinds;
 
     /** The numbers of targets that have yet to pass, by group. */
     private final Map<PendingChangeGroup, Long> waiting = new HashMap<>();
@@ -33,6 +34,7 @@ final class WaveRoom {
     WaveRoom(List<RolloutTarget> targets, Map<PendingChangeGroup, Long> passed, WaveSizes sizes) {
         this.passed = passed;
         this.sizes = sizes;
+        this.kinds = new KindRoom(targets, passed);
         ChangesCache.forEachRun(
                 targets,
                 target -> target.isHandledAs(Failure.Handling.ACCEPTED) ? target.untried() : target.changes(),
@@ -63,11 +65,12 @@ final class WaveRoom {
     /** Returns the least room among the groups of these changes; nothing if none of them has a limit. */
     OptionalLong left(List<RolloutTarget> targets, Function<RolloutTarget, List<Change>> changes) {
         List<PendingChangeGroup> groups = limitedGroups(targets, changes);
-        long least = Long.MAX_VALUE;
+        OptionalLong inKinds = kinds.left(targets, changes);
+        long least = inKinds.orElse(Long.MAX_VALUE);
         for (PendingChangeGroup group : groups) {
             least = Math.min(least, left(targets, group));
         }
-        return groups.isEmpty() ? OptionalLong.empty() : OptionalLong.of(least);
+        return groups.isEmpty() ? inKinds : OptionalLong.of(least);
     }
 
     /** A failed target has more room if more failed targets than healthy ones have passed; see {@link PendingChangeGroup#recoveryOf}. */
@@ -87,11 +90,13 @@ final class WaveRoom {
     /** Takes the room for the pending changes of one target, or of the targets of a move. */
     void take(List<RolloutTarget> targets) {
         takeIn(limitedGroups(targets, RolloutTarget::changes));
+        targets.forEach(target -> kinds.take(target.changes(), target.kinds()));
     }
 
     /** Takes the room for the changes that a target has been sent. */
     void takeForSent(RolloutTarget target) {
         takeIn(PendingChangeGroup.allOf(target.stage().sent()));
+        kinds.take(target.stage().sent(), target.sentKinds());
     }
 
     private void takeIn(Collection<PendingChangeGroup> groups) {

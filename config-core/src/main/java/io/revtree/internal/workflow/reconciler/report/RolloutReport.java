@@ -62,7 +62,7 @@ public final class RolloutReport {
     /** Returns false only if no roll-out is halted. This quick test reads no pending changes. */
     public static boolean mayBeHalted(LedgerRecords records) {
         return !records.rollouts().halts().isEmpty()
-                || records.changeSearch().hasRingProblem()
+                || records.changeSearch().hasFieldProblem()
                 || records.rollouts().rollouts().stream()
                         .flatMap(rollout -> rollout.waves().stream())
                         .anyMatch(wave -> wave.failed() > 0);
@@ -107,7 +107,7 @@ public final class RolloutReport {
 
     /** Returns the targets that wait for a corrected value, for an absent device, or for an admin. */
     Stream<RolloutTarget> halted() {
-        return needingWave.stream().filter(target -> holds.isHalted(target) || hasRingProblem());
+        return needingWave.stream().filter(target -> holds.isHalted(target) || hasFieldProblem());
     }
 
     /** Returns whether there is a halt, or a roll-out that has present targets to call. */
@@ -124,20 +124,20 @@ public final class RolloutReport {
         return before != null && before.isAbsent() ? before : null;
     }
 
-    private boolean hasRingProblem() {
-        return records.changeSearch().hasRingProblem();
+    private boolean hasFieldProblem() {
+        return records.changeSearch().hasFieldProblem();
     }
 
     /** Returns the halts with their targets, the oldest first; none while no wave can open at all. */
     public List<HaltedTargets> halts() {
-        return hasRingProblem() ? List.of() : HaltedTargets.all(state, holds, open());
+        return hasFieldProblem() ? List.of() : HaltedTargets.all(state, holds, open());
     }
 
     /** Returns why an operator is needed, and where to find the remedy; null if none is. */
     public @Nullable String whyHalted() {
-        if (hasRingProblem()) {
-            return "no wave opens, because --wave-by cannot order the targets: "
-                    + records.changeSearch().ringProblem() + "; start the reconciler with another field";
+        if (hasFieldProblem()) {
+            return "no wave opens, because " + records.changeSearch().failingOption() + ": "
+                    + records.changeSearch().fieldProblem() + "; start the reconciler with another field";
         }
         List<String> titles = halts().stream()
                 .map(each -> "halted " + HaltText.title(each.halt()))
@@ -150,7 +150,7 @@ public final class RolloutReport {
     /** Returns why a held target gets no call. */
     String whyHeld(TargetState row, boolean seesAll) {
         RolloutTarget target = records.rollouts().target(row.path());
-        if (target == null || holds.isHalted(target) || hasRingProblem()) {
+        if (target == null || holds.isHalted(target) || hasFieldProblem()) {
             Halt halt = target == null || !seesAll ? null : holds.halt(target);
             return "waits for the end of a halt" + (halt == null ? "" : " in " + HaltText.rollouts(halt));
         }

@@ -6,6 +6,7 @@ import io.revtree.CorruptObjectException;
 import io.revtree.InvalidPathException;
 import io.revtree.PrunedRevisionException;
 import io.revtree.internal.workflow.reconciler.due.CommitState;
+import io.revtree.internal.workflow.reconciler.due.KindField;
 import io.revtree.internal.workflow.reconciler.due.ResealedAncestors;
 import io.revtree.internal.workflow.reconciler.due.Resealer;
 import io.revtree.internal.workflow.reconciler.due.Timeline;
@@ -64,6 +65,7 @@ final class PendingChangeSearch {
     private final long firstUnseen;
 
     private @Nullable WaveField ringField;
+    private @Nullable KindField kindField;
     private @Nullable LastReader lastReader;
     private List<Change> lastChanges = List.of();
 
@@ -133,7 +135,8 @@ final class PendingChangeSearch {
         }
         InputPair inputs = new InputPair(
                 passed, new TargetInput(digest, lastReader.inputs.wanted().reads()));
-        return new PendingChanges(lastReader.pending.changes(), ring(row.path()), "", row.since(), inputs.encode());
+        return new PendingChanges(
+                lastReader.pending.changes(), ring(row.path()), kinds(row.path()), "", row.since(), inputs.encode());
     }
 
     /** Returns the changes of a target since a given passed input, which it had before the commit with a sequence. */
@@ -270,7 +273,12 @@ final class PendingChangeSearch {
                 .toList();
         lastChanges = attributed.equals(lastChanges) ? lastChanges : attributed; // a fleet shares one list
         return new PendingChanges(
-                lastChanges, row.isApplied() && old != null ? old.ring() : ring(path), move, since, inputs.encode());
+                lastChanges,
+                row.isApplied() && old != null ? old.ring() : ring(path),
+                kinds(path),
+                move,
+                since,
+                inputs.encode());
     }
 
     private int author(long commit) {
@@ -368,24 +376,41 @@ final class PendingChangeSearch {
         inputs.wanted().reads().forEach(read -> records.readers().expect(read.read(), path, isExpected));
     }
 
-    // Rings
+    // Rings and kinds
 
     Ring ring(String path) {
-        checkRingField();
+        checkFields();
         return Objects.requireNonNull(ringField).of(path, records);
     }
 
-    /** Notes it if the schema has lost the field of {@code --wave-by}. That stops only the waves, whereas an exception would stop rollbacks too. */
-    void checkRingField() {
-        if (ringField == null) {
-            TargetPattern pattern = TargetPattern.parse(records.settings().pattern());
-            try {
-                ringField = new WaveField(records.settings().waves().waveBy(), pattern, head);
-                records.changeSearch().setRingProblem("");
-            } catch (InvalidPathException e) {
-                ringField = new WaveField("", pattern, head);
-                records.changeSearch().setRingProblem(String.valueOf(e.getMessage()));
-            }
+    List<Long> kinds(String path) {
+        checkFields();
+        return Objects.requireNonNull(kindField).of(path, records);
+    }
+
+    /**
+     * Notes it if the field of {@code --wave-by} or {@code --canary-per} is lost or has become a secret. That stops only the waves, whereas an
+     * exception would stop rollbacks too.
+     */
+    void checkFields() {
+        if (ringField != null) {
+            return;
         }
+        TargetPattern pattern = TargetPattern.parse(records.settings().pattern());
+        String ringProblem = "";
+        String kindProblem = "";
+        try {
+            ringField = new WaveField(records.settings().waves().waveBy(), pattern, head);
+        } catch (InvalidPathException e) {
+            ringField = new WaveField("", pattern, head);
+            ringProblem = String.valueOf(e.getMessage());
+        }
+        try {
+            kindField = new KindField(records.settings().waves().canaryPer(), pattern, head);
+        } catch (InvalidPathException e) {
+            kindField = new KindField("", pattern, head);
+            kindProblem = String.valueOf(e.getMessage());
+        }
+        records.changeSearch().setFieldProblems(ringProblem, kindProblem);
     }
 }

@@ -170,13 +170,13 @@ public final class RolloutSync {
     }
 
     /**
-     * Computes the pending changes and the rings of all targets again.
+     * Computes the pending changes, the rings and the kinds of all targets again.
      *
      * @param predictsReadsAgain whether to drop the {@link ExpectedReads} so far, which are otherwise kept until a target's node changes
      */
     public void searchAll(boolean predictsReadsAgain) {
         records.changeSearch().setCoversAllTargets(true);
-        search.checkRingField();
+        search.checkFields();
         state.discardChoice();
         List<String> paths = Stream.concat(
                         records.targets().all().map(TargetState::path),
@@ -188,7 +188,9 @@ public final class RolloutSync {
             for (TargetState row : connected) {
                 RolloutTarget target = state.target(row.path());
                 if (target != null) {
-                    setChanges(row.path(), target.pending().withRing(search.ring(row.path())));
+                    setChanges(
+                            row.path(),
+                            target.pending().withRingAndKinds(search.ring(row.path()), search.kinds(row.path())));
                 }
             }
         });

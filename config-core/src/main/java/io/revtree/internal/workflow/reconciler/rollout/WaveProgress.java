@@ -73,7 +73,7 @@ public final class WaveProgress {
             return false;
         }
         timer.reset();
-        if (mayCall && !records.changeSearch().hasRingProblem()) {
+        if (mayCall && !records.changeSearch().hasFieldProblem()) {
             sync.learnReads();
             // A target that gets a retry permit and needs no call returns at once, and is then the member of a second
             // choice.

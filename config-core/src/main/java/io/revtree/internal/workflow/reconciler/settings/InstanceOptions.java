@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InstanceOptions {
 
-    private static final WavePolicy DEFAULTS = new WavePolicy("", "", 0, false, 0, TimeUnit.MINUTES.toMicros(10), "");
+    private static final WavePolicy DEFAULTS =
+            new WavePolicy("", "", "", 0, false, 0, TimeUnit.MINUTES.toMicros(10), "");
 
     /** The options of an instance that follows the stored settings. */
     public static final InstanceOptions STORED = new InstanceOptions(DEFAULTS, false, "", null, null);
@@ -77,6 +78,10 @@ public final class InstanceOptions {
 
     public InstanceOptions withWaveBy(String field) {
         return with(policy.withWaveBy(filled("the field", field)));
+    }
+
+    public InstanceOptions withCanaryPer(String field) {
+        return with(policy.withCanaryPer(filled("the field", field)));
     }
 
     public InstanceOptions withSoak(Duration time) {

@@ -75,6 +75,7 @@ public final class OptionList {
             WavePolicy policy = settings.waves();
             value("--waves", policy.sizes());
             value("--wave-by", policy.waveBy());
+            value("--canary-per", policy.canaryPer());
             value("--soak", WavePolicy.text(policy.soakMicros()));
             value("--check", policy.hasCheck() ? "PROGRAM" : "");
             value("--tolerate", Long.toString(policy.tolerance()));

@@ -9,11 +9,13 @@ import java.time.temporal.ChronoUnit;
  *
  * @param sizes the value of {@code --waves}
  * @param waveBy the field whose values are the rings; empty for none
+ * @param canaryPer the field whose values are the kinds; empty for none
  * @param window the hours in which calls may begin; empty for always
  */
 public record WavePolicy(
         String sizes,
         String waveBy,
+        String canaryPer,
         long soakMicros,
         boolean hasCheck,
         long tolerance,
@@ -21,34 +23,38 @@ public record WavePolicy(
         String window) {
 
     /** The policy of a reconciler without waves. */
-    public static final WavePolicy NONE = new WavePolicy("", "", 0, false, 0, 0, "");
+    public static final WavePolicy NONE = new WavePolicy("", "", "", 0, false, 0, 0, "");
 
     WavePolicy withSizes(String other) {
-        return new WavePolicy(other, waveBy, soakMicros, hasCheck, tolerance, timeoutMicros, window);
+        return new WavePolicy(other, waveBy, canaryPer, soakMicros, hasCheck, tolerance, timeoutMicros, window);
     }
 
     WavePolicy withWaveBy(String other) {
-        return new WavePolicy(sizes, other, soakMicros, hasCheck, tolerance, timeoutMicros, window);
+        return new WavePolicy(sizes, other, canaryPer, soakMicros, hasCheck, tolerance, timeoutMicros, window);
+    }
+
+    WavePolicy withCanaryPer(String other) {
+        return new WavePolicy(sizes, waveBy, other, soakMicros, hasCheck, tolerance, timeoutMicros, window);
     }
 
     WavePolicy withSoakMicros(long other) {
-        return new WavePolicy(sizes, waveBy, other, hasCheck, tolerance, timeoutMicros, window);
+        return new WavePolicy(sizes, waveBy, canaryPer, other, hasCheck, tolerance, timeoutMicros, window);
     }
 
     WavePolicy withCheck() {
-        return new WavePolicy(sizes, waveBy, soakMicros, true, tolerance, timeoutMicros, window);
+        return new WavePolicy(sizes, waveBy, canaryPer, soakMicros, true, tolerance, timeoutMicros, window);
     }
 
     WavePolicy withTolerance(long other) {
-        return new WavePolicy(sizes, waveBy, soakMicros, hasCheck, other, timeoutMicros, window);
+        return new WavePolicy(sizes, waveBy, canaryPer, soakMicros, hasCheck, other, timeoutMicros, window);
     }
 
     WavePolicy withTimeoutMicros(long other) {
-        return new WavePolicy(sizes, waveBy, soakMicros, hasCheck, tolerance, other, window);
+        return new WavePolicy(sizes, waveBy, canaryPer, soakMicros, hasCheck, tolerance, other, window);
     }
 
     WavePolicy withWindow(String other) {
-        return new WavePolicy(sizes, waveBy, soakMicros, hasCheck, tolerance, timeoutMicros, other);
+        return new WavePolicy(sizes, waveBy, canaryPer, soakMicros, hasCheck, tolerance, timeoutMicros, other);
     }
 
     /** Returns one of its times as an operator types it. */

@@ -197,9 +197,10 @@ public final class LedgerRecords {
         if (!next.waves().equals(old.waves()) || next.excusesAbsent() != old.excusesAbsent()) {
             rollouts().discardChoice();
         }
-        boolean hasOtherRings =
-                !release04.exist() && !next.waves().waveBy().equals(old.waves().waveBy());
-        if (next.hasWaves() && (!old.hasWaves() || hasOtherRings)) {
+        boolean hasOtherFields = !release04.exist()
+                && !(next.waves().waveBy().equals(old.waves().waveBy())
+                        && next.waves().canaryPer().equals(old.waves().canaryPer()));
+        if (next.hasWaves() && (!old.hasWaves() || hasOtherFields)) {
             restartChangeSearch();
         } else if (old.hasWaves() && !next.hasWaves()) {
             deleteRollouts();
@@ -214,7 +215,7 @@ public final class LedgerRecords {
 
     private void deleteRollouts() {
         release04.delete();
-        changeSearch.setRingProblem("");
+        changeSearch.setFieldProblems("", "");
         rolloutTables.clear();
         receipts.clear();
         readers().forgetExpected();
@@ -385,6 +386,7 @@ public final class LedgerRecords {
     private List<String> features() {
         return Stream.of(
                         hasAgents() ? SchemaBody.AGENTS : null,
+                        settings.waves().canaryPer().isEmpty() ? null : SchemaBody.CANARY_KINDS,
                         targets.counts().disputed() > 0 ? SchemaBody.DISPUTES : null,
                         settings.hasIdentity() ? SchemaBody.IDENTITY : null,
                         settings.isNativeForm() || callFormat.isNative() ? SchemaBody.NATIVE : null,

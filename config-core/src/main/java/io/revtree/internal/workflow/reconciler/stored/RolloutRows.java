@@ -84,7 +84,13 @@ final class RolloutRows {
         Ring ring = row.getRing().isEmpty() ? Ring.UNSET : new Ring(row.getRingNumber(), row.getRing());
         return new RolloutTarget(
                 path(row),
-                new PendingChanges(changes(row.getChangesList()), ring, row.getUnit(), row.getSince(), row.getInputs()),
+                new PendingChanges(
+                        changes(row.getChangesList()),
+                        ring,
+                        List.copyOf(row.getKindsList()),
+                        row.getUnit(),
+                        row.getSince(),
+                        row.getInputs()),
                 stage(row),
                 row.hasFailure()
                         ? new Failure(
@@ -94,7 +100,8 @@ final class RolloutRows {
                                 failure.getWave())
                         : null,
                 PRESENCES.get(row.getPresenceValue()),
-                row.getTurn());
+                row.getTurn(),
+                List.copyOf(row.getHasSentKinds() ? row.getSentKindsList() : row.getKindsList()));
     }
 
     private WaveStage stage(CarrierRow row) {
@@ -123,6 +130,7 @@ final class RolloutRows {
                 .addAllChanges(encoded.apply(pending.changes()))
                 .setRingNumber(pending.ring().number())
                 .setRing(pending.ring().text())
+                .addAllKinds(pending.kinds())
                 .setUnit(pending.move())
                 .setSince(pending.since())
                 .setInputs(pending.inputs())
@@ -131,6 +139,9 @@ final class RolloutRows {
                 .setPresenceValue(PRESENCES.indexOf(target.presence()))
                 .setInvitationValue(RETRY_PERMITS.indexOf(target.stage().retryPermit()))
                 .setTurn(target.queuePosition());
+        if (!target.sentKinds().equals(pending.kinds())) {
+            row.setHasSentKinds(true).addAllSentKinds(target.sentKinds());
+        }
         Failure failure = target.failure();
         if (failure != null) {
             row.getFailureBuilder()

@@ -30,6 +30,7 @@ final class SettingsCodec {
                 new WavePolicy(
                         policy.getWaves(),
                         policy.getWaveBy(),
+                        policy.getCanaryPer(),
                         policy.getSoak(),
                         policy.getHasCheck(),
                         policy.getTolerate(),
@@ -84,6 +85,7 @@ final class SettingsCodec {
                     .getPolicyBuilder()
                     .setWaves(waves.sizes())
                     .setWaveBy(waves.waveBy())
+                    .setCanaryPer(waves.canaryPer())
                     .setSoak(waves.soakMicros())
                     .setHasCheck(waves.hasCheck())
                     .setTolerate(waves.tolerance())

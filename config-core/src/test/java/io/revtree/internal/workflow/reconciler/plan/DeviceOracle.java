@@ -21,6 +21,17 @@ final class DeviceOracle {
     private final Set<Integer> ringsOfWave = new HashSet<>();
     private final Map<String, Set<String>> harmedInWave = new HashMap<>();
 
+    /** The values that a host of a kind has had without harm at the end of a wave. */
+    private final Set<ValueInKind> tried = new HashSet<>();
+
+    private final Map<ValueInKind, String> canariesOfWave = new HashMap<>();
+    private boolean hasCanaryPerKind;
+
+    /** The hosts that a value has harmed only after a change of their kinds. */
+    final Set<String> joined = new HashSet<>();
+
+    private record ValueInKind(String field, String value, String kind) {}
+
     DeviceOracle(
             Map<String, Map<String, String>> tree,
             Map<String, Map<String, String>> devices,
@@ -62,22 +73,55 @@ final class DeviceOracle {
     void waveEnded() {
         ringsOfWave.clear();
         harmedInWave.clear();
+        canariesOfWave.clear();
+        if (hasCanaryPerKind) {
+            devices.values().stream()
+                    .filter(input -> !ModelFleet.isBad(input))
+                    .forEach(input -> input.keySet().forEach(field -> tried.addAll(inKinds(field, input))));
+        }
+    }
+
+    void promiseCanaryPerKind() {
+        hasCanaryPerKind = true;
+        waveEnded();
+    }
+
+    private static List<ValueInKind> inKinds(String field, Map<String, String> input) {
+        return ModelFleet.kinds(input).stream()
+                .map(kind -> new ValueInKind(field, input.getOrDefault(field, ""), kind))
+                .toList();
+    }
+
+    /** A wave has at most one carrier of each kind on which the change has not passed. */
+    private void requireOneCanaryPerKind(String host, String field, Map<String, String> input) {
+        for (ValueInKind value : inKinds(field, input)) {
+            String canary = tried.contains(value) ? host : canariesOfWave.computeIfAbsent(value, first -> host);
+            require(canary.equals(host), () -> canary + " and " + host + " try " + value + " in one wave");
+        }
     }
 
     void receives(String host, Map<String, String> input) {
         Map<String, String> old = devices.getOrDefault(host, Map.of());
         received.add(List.of(host, old));
-        if (!received.contains(List.<Object>of(host, input))) {
+        boolean isUnknown = !received.contains(List.<Object>of(host, input));
+        if (isUnknown) {
             ringsOfWave.add(rings.applyAsInt(host));
             require(ringsOfWave.size() == 1, () -> "one wave has the rings " + ringsOfWave);
         } else if (!ringsOfWave.isEmpty() && !ringsOfWave.contains(rings.applyAsInt(host))) {
             PlannerExemption.EARLIER_INPUT.use();
         }
         input.forEach((field, value) -> {
-            if (value.startsWith("!")
-                    && !value.equals(old.get(field))
-                    && !PlannerExemption.HARMED_HOST.excuses(ModelFleet.has(old, "!"))) {
+            if (value.equals(old.get(field))) {
+                if (ModelFleet.isBad(value, input) && !ModelFleet.isBad(value, old)) {
+                    joined.add(host);
+                }
+                return;
+            }
+            if (ModelFleet.isBad(value, input) && !PlannerExemption.HARMED_HOST.excuses(ModelFleet.isBad(old))) {
                 harms(host, field, groups.getOrDefault(field + value, value));
+            }
+            if (hasCanaryPerKind && isUnknown && !PlannerExemption.HARMED_HOST.excuses(ModelFleet.isBad(old))) {
+                requireOneCanaryPerKind(host, field, input);
             }
         });
     }
@@ -90,6 +134,8 @@ final class DeviceOracle {
         List<String> others = devices.keySet().stream()
                 .filter(other ->
                         value.equals(devices.getOrDefault(other, Map.of()).get(field)))
+                .filter(other -> ModelFleet.isBad(value, devices.getOrDefault(other, Map.of())))
+                .filter(other -> !PlannerExemption.JOINED_KIND.excuses(joined.contains(other)))
                 .filter(other -> !PlannerExemption.AWAITED_CORRECTION.excuses(
                         !value.equals(tree.getOrDefault(other, Map.of()).get(field))))
                 .toList();

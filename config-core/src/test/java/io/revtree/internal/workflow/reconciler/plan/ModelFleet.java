@@ -16,13 +16,18 @@ import java.util.stream.IntStream;
 
 /**
  * A tree and its devices as maps of texts, which a {@link Planner} connects. The beginning of a value says how it is bad, and a value that
- * ends with a slash differs for each host.
+ * ends with a slash differs for each host. Each letter of the field {@link #KINDS} is a kind of its host.
  */
 final class ModelFleet {
 
     static final String REFUSED = "!refused";
     static final String HARMFUL = "!harmful";
     static final String DEADLY = "!deadly";
+
+    /** A value that is harmful only for the hosts of the kind {@code y}. */
+    static final String HARMFUL_FOR_Y = "?y";
+
+    static final String KINDS = "kinds";
     static final Map<String, String> INITIAL = Map.of("a", "0", "b", "0", "c", "0");
 
     final Map<String, Map<String, String>> tree = new TreeMap<>();
@@ -39,6 +44,7 @@ final class ModelFleet {
     private final List<String> called = new ArrayList<>();
     private final Set<String> repeated = new HashSet<>();
     private Map<String, Map<String, String>> previous;
+    private boolean hasKinds;
     private long commit;
     private int author;
 
@@ -50,6 +56,38 @@ final class ModelFleet {
         previous = Map.copyOf(tree);
         oracle = new DeviceOracle(tree, devices, this::ring, tolerance);
         rules = new WaveRules(new WaveSizes(sizes), tolerance, excusesAbsent, "10m");
+    }
+
+    /** Gives the hosts these kinds in turn, as if they had always had them, and each kind a canary. */
+    ModelFleet withKinds(String... kinds) {
+        hasKinds = true;
+        List<String> hosts = List.copyOf(tree.keySet());
+        for (int i = 0; i < hosts.size(); i++) {
+            edit(List.of(hosts.get(i)), KINDS, kinds[i % kinds.length]);
+        }
+        devices.putAll(tree);
+        passed.putAll(tree);
+        previous = Map.copyOf(tree);
+        oracle.promiseCanaryPerKind();
+        return this;
+    }
+
+    boolean hasKinds() {
+        return hasKinds;
+    }
+
+    /** Returns the kinds of a host with an input. Hosts without any are a kind too. */
+    static List<String> kinds(Map<String, String> input) {
+        return List.of(input.getOrDefault(KINDS, "").split(""));
+    }
+
+    static boolean isBad(String value, Map<String, String> input) {
+        return value.startsWith("!")
+                || (value.startsWith(HARMFUL_FOR_Y) && kinds(input).contains("y"));
+    }
+
+    static boolean isBad(Map<String, String> input) {
+        return input.values().stream().anyMatch(value -> isBad(value, input));
     }
 
     /** Returns a planner for the last commit. */
@@ -105,6 +143,9 @@ final class ModelFleet {
     void edit(List<String> hosts, String field, String value) {
         for (String host : hosts) {
             Map<String, String> node = new TreeMap<>(tree.getOrDefault(host, INITIAL));
+            if (hasKinds) {
+                node.putIfAbsent(KINDS, "");
+            }
             node.put(field, value.endsWith("/") ? value + host : value);
             tree.put(host, node);
         }
@@ -113,7 +154,7 @@ final class ModelFleet {
     void correct(String value) {
         commit(() -> Map.copyOf(tree)
                 .forEach((host, node) -> node.forEach((field, old) -> {
-                    if (old.startsWith("!")) {
+                    if (old.startsWith("!") || old.startsWith(HARMFUL_FOR_Y)) {
                         edit(List.of(host), field, value);
                     }
                 })));
@@ -193,8 +234,12 @@ final class ModelFleet {
                 .findFirst()
                 .orElse(change.madeBy(commit, author, restores)));
         Ring ring = rings == 1 ? Ring.UNSET : new Ring(ring(host), "ring");
+        List<Long> kinds = kinds(tree.getOrDefault(host, device(host))).stream()
+                .filter(kind -> hasKinds)
+                .map(kind -> StableHash.of(0, kind))
+                .toList();
         var pending = new PendingChanges(
-                changes, ring, "", old == null ? commit : old.pending().since(), ByteString.EMPTY);
+                changes, ring, kinds, "", old == null ? commit : old.pending().since(), ByteString.EMPTY);
         planner().handle(host, new RolloutEvent.Changed(pending, mends));
     }
 
@@ -306,7 +351,7 @@ final class ModelFleet {
             planner().waves().timeOut();
             planner()
                     .waves()
-                    .close(state.targetsToCheck().stream().anyMatch(host -> has(device(host), "!")) ? "ill" : null);
+                    .close(state.targetsToCheck().stream().anyMatch(host -> isBad(device(host))) ? "ill" : null);
             follow();
         }
     }

@@ -2,6 +2,8 @@ package io.revtree.internal.workflow.reconciler.plan;
 
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.DEADLY;
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.HARMFUL;
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.HARMFUL_FOR_Y;
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.KINDS;
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.REFUSED;
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +46,9 @@ class PlannerExplorationTest {
             new Event("one call", fleet -> fleet.open(1)),
             new Event("wave", ModelFleet::wave));
 
+    private static final List<Event> EVENTS_OF_KINDS =
+            List.of(set(0, 4, "c", HARMFUL_FOR_Y), set(0, 1, KINDS, "y"), set(1, 2, KINDS, "x"));
+
     private static Event set(int from, int to, String field, String value) {
         return new Event(
                 field + "=" + value + " for " + from + ".." + (to - 1),
@@ -51,20 +57,24 @@ class PlannerExplorationTest {
 
     /** The system property {@code revtree.plan.depth} sets the number of events. */
     @ParameterizedTest
-    @CsvSource({"1, 0", "2, 0", "1, 1"})
-    void everyShortHistoryKeepsThePromises(int rings, int tolerance) {
+    @CsvSource({"1, 0, false", "2, 0, false", "1, 1, false", "1, 0, true", "2, 1, true"})
+    void everyShortHistoryKeepsThePromises(int rings, int tolerance, boolean hasKinds) {
+        List<Event> events = Stream.concat(EVENTS.stream(), hasKinds ? EVENTS_OF_KINDS.stream() : Stream.empty())
+                .toList();
         int depth = Integer.getInteger("revtree.plan.depth", Rounds.of(16) > 1 ? 4 : 3);
         ExemptionTable exemptions = new ExemptionTable(
-                "the planner (" + depth + " events, rings " + rings + ", tolerance " + tolerance + ")",
+                "the planner (" + depth + " events, rings " + rings + ", tolerance " + tolerance
+                        + (hasKinds ? ", kinds)" : ")"),
                 PlannerExemption.values());
-        LongStream.range(0, (long) Math.pow(EVENTS.size(), depth)).parallel().forEach(number -> {
-            List<Event> history = LongStream.iterate(number, rest -> rest / EVENTS.size())
+        LongStream.range(0, (long) Math.pow(events.size(), depth)).parallel().forEach(number -> {
+            List<Event> history = LongStream.iterate(number, rest -> rest / events.size())
                     .limit(depth)
-                    .mapToObj(rest -> EVENTS.get((int) (rest % EVENTS.size())))
+                    .mapToObj(rest -> events.get((int) (rest % events.size())))
                     .toList();
+            ModelFleet fleet = new ModelFleet(4, rings, hasKinds ? "1" : "1,50%", tolerance, false);
             exemptions.run(
                     number,
-                    () -> check(new ModelFleet(4, rings, "1,50%", tolerance, false), history, "history " + number));
+                    () -> check(hasKinds ? fleet.withKinds("x", "xy", "y", "y") : fleet, history, "history " + number));
         });
         exemptions.print();
     }
@@ -78,13 +88,30 @@ class PlannerExplorationTest {
             int size = seed % 2 == 0 ? 100 : 8;
             ModelFleet fleet = new ModelFleet(
                     size, 1 + random.nextInt(3), "1,10%,100%", random.nextInt(4) / 3, random.nextBoolean());
+            if (seed % 3 == 0) {
+                fleet.withKinds(
+                        Stream.generate(() -> randomKinds(random)).limit(size).toArray(String[]::new));
+            }
             List<Event> history = IntStream.range(0, 40)
-                    .mapToObj(step -> randomEvent(random, size, step))
+                    .mapToObj(step -> fleet.hasKinds() && random.nextInt(8) == 0
+                            ? randomEventOfKinds(random, size, step)
+                            : randomEvent(random, size, step))
                     .toList();
             String name = "seed " + seed;
             exemptions.run(seed, () -> check(fleet, history, name));
         }
         exemptions.print();
+    }
+
+    private static String randomKinds(SplittableRandom random) {
+        return List.of("w", "w", "x", "x", "y", "z", "wx", "xy", "yz", "").get(random.nextInt(10));
+    }
+
+    private static Event randomEventOfKinds(SplittableRandom random, int size, int step) {
+        int from = random.nextInt(size);
+        return random.nextBoolean()
+                ? set(0, size, "c", HARMFUL_FOR_Y + step)
+                : set(from, from + 1 + random.nextInt(3), KINDS, randomKinds(random));
     }
 
     private static Event randomEvent(SplittableRandom random, int size, int step) {
@@ -119,6 +146,10 @@ class PlannerExplorationTest {
             fleet.correct("good");
             fleet.switchOn(fleet.off);
             fleet.run();
+            if (PlannerExemption.JOINED_KIND.excuses(!fleet.oracle.joined.isEmpty())) {
+                fleet.planner().retry(fleet.oracle.joined::contains);
+                fleet.run();
+            }
             assertThat(fleet.behind()).isEmpty();
             assertThat(List.of(fleet.state.targets(), fleet.state.halts(), fleet.state.rollouts()))
                     .allMatch(List::isEmpty);

@@ -2,6 +2,8 @@ package io.revtree.internal.workflow.reconciler.plan;
 
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.DEADLY;
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.HARMFUL;
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.HARMFUL_FOR_Y;
+import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.KINDS;
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.REFUSED;
 import static io.revtree.internal.workflow.reconciler.plan.ModelFleet.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -629,6 +631,69 @@ class PlannerTest {
         hosts(20, 22).forEach(host -> fleet.set(List.of(host), "c", "1"));
         fleet.run();
         assertThat(fleet.behind()).containsExactly("h021");
+    }
+
+    @Test
+    void eachKindGetsOneCanaryWhileTheTriedKindsGoOn() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false).withKinds("w", "w", "x", "y");
+        fleet.set(ALL, "a", "1");
+        assertThat(fleet.run()).containsExactly(1, 11, 8);
+    }
+
+    @Test
+    void aHostIsTheCanaryOfAllItsKinds() {
+        fleet = new ModelFleet(5, 1, "1,100%", 0, false).withKinds("w", "xy", "x", "wy", "w");
+        fleet.set(hosts(0, 5), "a", "1");
+        fleet.wave();
+        assertThat(fleet.wave()).containsExactly("h001", "h004");
+        assertThat(fleet.wave()).containsExactly("h002", "h003");
+    }
+
+    @Test
+    void aPassCountsForTheKindsThatTheHostHadInItsCall() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false).withKinds("x", "y");
+        fleet.set(ALL, "a", HARMFUL_FOR_Y);
+        fleet.open();
+        fleet.set(CANARY, KINDS, "y");
+        fleet.close();
+        assertThat(fleet.wave()).hasSize(11);
+    }
+
+    @Test
+    void anAbsentKindHoldsNobodyAndReturnsThroughOneCanary() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false).withKinds("x", "x", "x", "y");
+        List<String> absent = List.of("h003", "h007", "h011", "h015", "h019");
+        fleet.switchOff(absent);
+        fleet.set(ALL, "a", "1");
+        assertThat(fleet.run()).containsExactly(1, 14);
+        fleet.switchOn(absent);
+        assertThat(fleet.behind()).hasSize(4);
+        assertThat(fleet.run()).containsExactly(4);
+    }
+
+    @Test
+    void noToleranceCoversTheCanaryOfAKind() {
+        fleet = new ModelFleet(20, 1, "1,100%", 3, false).withKinds("x", "y");
+        fleet.set(ALL, "a", "1");
+        fleet.wave();
+        fleet.open(0);
+        fleet.planner().handle("h001", RolloutEvent.OfDevice.CALL_BEGAN);
+        fleet.planner().handle("h001", RolloutEvent.OfDevice.CALL_REFUSED);
+        fleet.planner().updateHalts();
+        assertThat(fleet.state.halts()).flatMap(Halt::targets).containsExactly("h001");
+    }
+
+    @Test
+    void theHostsOfAFailedWaveRecoverInGrowingWavesInEachKind() {
+        fleet = new ModelFleet(20, 1, "1,100%", 0, false).withKinds("x", "y");
+        openLastWave();
+        fleet.planner().waves().close("ill");
+        fleet.commit(() -> {
+            fleet.edit(ALL, "a", "2");
+            fleet.edit(ALL, "b", "may override a");
+        });
+        assertThat(fleet.run()).hasSizeLessThanOrEqualTo(5);
+        assertThat(fleet.behind()).isEmpty();
     }
 
     @Test
